@@ -1,7 +1,5 @@
 #include "sim/base/node_names.h"
 
-#include <fmt/format.h>
-
 #include <charconv>
 
 namespace seedbed {
@@ -15,9 +13,12 @@ bool continues_a_word(char c) {
 /// Replaces each id for which `is_wanted(id, the next character)` holds.
 void replace_ids(std::string& text, const NodeNames& names, auto is_wanted) {
   bool quoted = false;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] == '"') quoted = !quoted;
-    if (quoted || text[i] != 'n' || (i > 0 && continues_a_word(text[i - 1]))) continue;
+  std::size_t scanned = 0;  // Up to here, `quoted` has seen all quotes.
+  for (std::size_t i = 0; (i = text.find('n', i)) != text.npos; ++i) {
+    if ((i > 0 && continues_a_word(text[i - 1])) || text[i + 1] < '0' || text[i + 1] > '9')
+      continue;
+    for (; scanned < i; ++scanned) quoted ^= text[scanned] == '"';
+    if (quoted) continue;
     const char* const begin = text.data() + i;
     NodeId node;
     const auto [end, error] = std::from_chars(begin + 1, text.c_str() + text.size(), node.value);
@@ -31,8 +32,8 @@ void replace_ids(std::string& text, const NodeNames& names, auto is_wanted) {
 std::string NodeNames::operator()(NodeId node) const {
   if (!node) return "nobody";
   if (hosts && node.value <= servers) return hosts.words().at(node.value - 1);
-  return node.value <= servers ? fmt::format("n{}", node.value - 1 + first)
-                               : fmt::format("c{}", node.value - servers);
+  return node.value <= servers ? 'n' + std::to_string(node.value - 1 + first)
+                               : 'c' + std::to_string(node.value - servers);
 }
 
 std::string NodeNames::rewritten(std::string text) const {

@@ -4,6 +4,8 @@
 #include <array>
 #include <charconv>
 
+#include "sim/base/append.h"
+
 namespace seedbed {
 
 namespace {
@@ -15,12 +17,15 @@ struct Unit {
 constexpr std::array kUnits = {Unit{1'000'000'000, "s"}, Unit{1'000'000, "ms"}, Unit{1'000, "us"},
                                Unit{1, "ns"}};
 
-/// whole.fraction of `value / one`, without trailing zeros.
-std::string decimal(std::uint64_t value, std::uint64_t one, int digits) {
-  std::string fraction = fmt::format("{:0{}}", value % one, digits);
-  while (!fraction.empty() && fraction.back() == '0') fraction.pop_back();
-  return fraction.empty() ? fmt::format("{}", value / one)
-                          : fmt::format("{}.{}", value / one, fraction);
+/// whole.fraction of `value / one`, for a power of ten, without trailing zeros.
+std::string decimal(std::uint64_t value, std::uint64_t one) {
+  std::string text = std::to_string(value / one);
+  if (value % one == 0) return text;
+  const std::size_t point = text.size();
+  text += fmt::format_int(one + value % one).c_str();  // Its leading 1 keeps the zeros.
+  text[point] = '.';
+  while (text.back() == '0') text.pop_back();
+  return text;
 }
 
 std::size_t edit_distance(std::string_view a, std::string_view b) {
@@ -48,17 +53,19 @@ std::string to_text(Duration d) {
     return ns >= static_cast<std::uint64_t>(u.ns);
   });
   const auto one = static_cast<std::uint64_t>(unit->ns);
-  const int digits = unit->name == "s" ? 9 : unit->name == "ms" ? 6 : unit->name == "us" ? 3 : 1;
-  return fmt::format("{}{}{}", negative ? "-" : "", decimal(ns, one, digits), unit->name);
+  std::string text = decimal(ns, one).append(unit->name);
+  return negative ? '-' + text : text;
 }
 
 std::string to_text(Time t) {
   const std::int64_t us = t.count() / 1000;
-  return fmt::format("{}{}.{:06}s", us < 0 ? "-" : "", std::abs(us / 1'000'000),
-                     std::abs(us % 1'000'000));
+  std::string text = us < 0 ? "-" : "";
+  append_to(text, std::abs(us / 1'000'000), 1'000'000 + std::abs(us % 1'000'000), "s");
+  text[text.size() - 8] = '.';  // The leading 1 of the fraction has kept its zeros.
+  return text;
 }
 
-std::string to_text(Probability p) { return decimal(p.ppb, Probability::kOne / 100, 7) + "%"; }
+std::string to_text(Probability p) { return decimal(p.ppb, Probability::kOne / 100) + "%"; }
 
 std::string_view nearest(std::string_view name, const std::vector<std::string_view>& candidates) {
   std::string_view best;

@@ -24,7 +24,7 @@ std::string to_text(Time t);
 /// "0.5%", exact.
 std::string to_text(Probability p);
 /// The id, such as "n4". NodeNames (node_names.h) turns ids into names.
-inline std::string to_text(NodeId n) { return n ? fmt::format("n{}", n.value) : "nobody"; }
+inline std::string to_text(NodeId n) { return n ? 'n' + std::to_string(n.value) : "nobody"; }
 
 namespace detail {
 namespace own_text {

@@ -40,6 +40,10 @@ RunDetails details_of(const Result& result) {
     details.has_other_violations = !result.as_expected;
     details.is_message_storm = result.first_violation->is_message_storm;
   }
+  for (const CheckResult& check : result.checks) {
+    details.is_overload |= std::ranges::contains(check.violations, detail::Liveness::kMetastable,
+                                                 &Violation::liveness);
+  }
   for (const ServerStatus& server : result.servers) {
     const bool is_down = !server.is_running && !server.is_removed && !server.has_completed;
     details.servers.push_back(
@@ -116,6 +120,8 @@ std::string record_of(const RunDetails& details) {
   if (details.lacks_a_draw) record += "lacks_a_draw\n";
   if (details.tiny_worlds > 0) record += fmt::format("tiny_worlds {}\n", details.tiny_worlds);
   if (details.tiny_seed) record += fmt::format("tiny_seed {}\n", *details.tiny_seed);
+  if (!details.after.empty()) record += fmt::format("after {}\n", details.after);
+  if (details.is_overload) record += "overload\n";
   for (const auto entry : details.applied_entries) record += fmt::format("applied {}\n", entry);
   for (const auto entry : details.idle_entries) record += fmt::format("idle {}\n", entry);
   for (const ServerTally& s : details.servers) {
@@ -157,6 +163,8 @@ RunDetails parse_details(std::string_view record) {
     details.has_other_violations |= key == "other_violations";
     details.is_message_storm |= key == "message_storm";
     details.lacks_a_draw |= key == "lacks_a_draw";
+    details.is_overload |= key == "overload";
+    if (key == "after") in >> details.after;
     if (key == "tiny_worlds") in >> details.tiny_worlds;
     if (key == "tiny_seed" && in >> entry) details.tiny_seed = entry;
     if (key == "applied" && in >> entry) details.applied_entries.insert(entry);

@@ -61,6 +61,8 @@ struct RunDetails {
   std::uint64_t tiny_worlds = 0;                // The number of those that followed the run.
   /// If one of them has failed, this is its seed, and the rest of the row describes its run.
   std::optional<std::uint64_t> tiny_seed;
+  std::string after;  // The value of --after that repeats a failure which needs earlier runs.
+  bool is_overload = false;  // A failure ends at a lower load.
 
   bool operator==(const RunDetails&) const = default;
 };

@@ -85,6 +85,21 @@ RunRow row_of(Job job, const Result& result) {
 
 bool is_storm(const RunRow& row) { return row.details.is_message_storm; }
 
+bool is_provisional(const RunRow& row) {
+  return row.ending == Ending::kTimeout || row.ending == Ending::kMemory ||
+         (row.check == "replay" && row.message.contains(kLimitOfHost));
+}
+
+bool supersedes(const RunRow& row, const RunRow& other) {
+  const auto rank = [&](const RunRow& r) {
+    // A run with other experiments says nothing about those that hit the limit.
+    const bool is_replaced = is_provisional(r) && row.details.dealt == other.details.dealt;
+    return std::tuple(!is_replaced, is_failure(r.ending), r.ending, std::string_view(r.check),
+                      std::string_view(r.message));
+  };
+  return rank(row) > rank(other);
+}
+
 RunRow row_without_end(Job job, Ending ending, std::string_view shape, std::string message) {
   RunRow row;
   row.job = job;

@@ -52,6 +52,13 @@ inline constexpr std::string_view kPartlyAsExpected = " (another expected violat
 /// Whether the run was stopped as a message storm. Recording or copying it takes gigabytes.
 bool is_storm(const RunRow& row);
 
+/// Is in the message of a run that exceeded a limit, but did not when it was repeated.
+inline constexpr std::string_view kLimitOfHost = "this limit depends on the host";
+/// Whether the run hit a limit of its host, so that any finished run replaces it.
+bool is_provisional(const RunRow& row);
+/// Of two rows of one job, whether the first is the one to keep, in whichever order they come.
+bool supersedes(const RunRow& row, const RunRow& other);
+
 /// A run that took its process with it. `shape` tells ways of ending apart: "SIGSEGV".
 RunRow row_without_end(Job job, Ending ending, std::string_view shape, std::string message);
 

@@ -4,8 +4,10 @@
 
 #include <cerrno>
 #include <fstream>
+#include <optional>
 #include <system_error>
 
+#include "sim/base/os/replacement.h"
 #include "sim/host/format.h"
 
 namespace seedbed::host {
@@ -21,10 +23,12 @@ void fail_to_write(std::string_view where) {
 }
 
 void write_file(const std::string& path, std::string_view content, std::ios::openmode mode) {
-  std::ofstream out(path, std::ios::binary | mode);
+  std::optional<os::Replacement> replacement;
+  if (!(mode & std::ios::app)) replacement.emplace(path);
+  std::ofstream out(replacement ? replacement->draft() : path, std::ios::binary | mode);
   out.write(content.data(), static_cast<std::streamsize>(content.size()));
   out.close();
-  if (!out) fail_to_write(path);
+  if (!out || (replacement && !replacement->commit())) fail_to_write(path);
 }
 
 }  // namespace seedbed::host

@@ -35,7 +35,7 @@ class RunAborted : public std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-/// Writes a whole file, or appends to it with std::ios::app; throws as fail_to_write does.
+/// Replaces a file atomically, or appends to it with std::ios::app; throws as fail_to_write does.
 void write_file(const std::string& path, std::string_view content, std::ios::openmode mode = {});
 /// Describes errno: "trace.txt: write failed: No space left on device".
 std::string not_written(std::string_view where);

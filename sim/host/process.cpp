@@ -40,11 +40,15 @@ ChildProcess::~ChildProcess() {
 
 bool ChildProcess::read_line(std::string& line) {
   line.clear();
-  for (int c = std::getc(output_); c != EOF; c = std::getc(output_)) {
+  for (int c = getc_unlocked(output_); c != EOF; c = getc_unlocked(output_)) {
     if (c == '\n') return true;
     line += static_cast<char>(c);
   }
   return !line.empty();
+}
+
+bool ChildProcess::read_word(std::uint64_t& word) {
+  return std::fread(&word, sizeof word, 1, output_) == 1;
 }
 
 int ChildProcess::wait() {

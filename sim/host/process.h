@@ -28,6 +28,8 @@ class ChildProcess {
 
   /// False at the end. Without the newline.
   bool read_line(std::string& line);
+  /// False at the end.
+  bool read_word(std::uint64_t& word);
   /// Waits for the end: the exit code, or 128 + the signal.
   int wait();
 

@@ -12,13 +12,14 @@
 #include "sim/base/text.h"
 #include "sim/explore/runtime_search.h"
 #include "sim/explore/swarm_faults.h"
+#include "sim/explore/swarm_source.h"
 #include "sim/host/format.h"
 #include "sim/host/installed.h"
 #include "sim/host/partial_build.h"
 #include "sim/host/pilot_process.h"
 #include "sim/run/plugin.h"
-#include "sim/scenario/setting_cache.h"
 #include "sim/scenario/yaml/text_file.h"
+#include "sim/scenario/yaml/yaml_line.h"
 #include "sim/scenario/yaml/yaml_tree.h"
 
 namespace seedbed::host {
@@ -32,7 +33,7 @@ std::vector<std::string> ScenarioOptions::arguments() const {
   if (like) words.insert(words.end(), {"--like", std::to_string(*like)});
   if (!pilot.empty()) words.insert(words.end(), {"--pilot", pilot});
   for (const std::string& steps : experiments) words.insert(words.end(), {"--experiment", steps});
-  if (after) words.insert(words.end(), {"--after", std::to_string(*after)});
+  if (!after.empty()) words.insert(words.end(), {"--after", after});
   if (!timeout.empty()) words.insert(words.end(), {"--timeout", timeout});
   if (!memory.empty()) words.insert(words.end(), {"--memory", memory});
   if (file.starts_with('-') && file != "-") {
@@ -87,19 +88,7 @@ ScenarioSource::ScenarioSource(ScenarioOptions options)
   std::optional<YamlNode> root = parse_yaml(text_, 0, "", errors);
   if (!root || !root->is_map() || !errors.none()) return;
   parsed_ = std::make_shared<YamlNode>(*root);
-  std::erase_if(root->children, [](const YamlNode& child) { return child.key == "swarm"; });
-  without_items_ = std::make_shared<YamlNode>(std::move(*root));
-}
-
-ReadResult ScenarioSource::try_to_read(std::span<const Setting> more, bool with_items) const {
-  std::vector<Setting> settings = parse_settings(options_.settings);
-  const auto sets_an_item = [](const Setting& s) { return s.path.starts_with("swarm"); };
-  if (!with_items) std::erase_if(settings, sets_an_item);
-  settings.insert(settings.end(), more.begin(), more.end());
-  const auto& root = with_items ? parsed_ : without_items_;
-  thread_local detail::SettingCache cache;
-  if (root) return cache.read_parsed_scenario(path_, *root, settings);
-  return read_scenario(path_, text_, settings);
+  for_swarms_ = std::make_shared<detail::SwarmSource>(path_, std::move(*root));
 }
 
 std::vector<Setting> ScenarioSource::pinned() const { return parse_settings(options_.settings); }
@@ -121,7 +110,7 @@ void ScenarioSource::check_experiments(const Scenario& scenario) const {
   const Setting settings[] = {{"chaos", fmt::format("[{}]", fmt::join(drawn.entries, ", "))},
                               {"progress", "off"},
                               {"about", "Only the faults are read."}};
-  const ReadResult read = try_to_read(settings, false);
+  const ReadResult read = for_swarms_->read(pinned(), settings);
   if (!read.scenario) throw BadInput("--experiment: " + read.errors.front().message);
 }
 
@@ -142,22 +131,13 @@ const PilotOutcome& ScenarioSource::pilot(const Scenario& scenario, Listener* li
 
 ScenarioSource::Swarmed ScenarioSource::swarm(const Scenario& scenario, std::uint64_t seed,
                                               const std::vector<std::string>& experiments) const {
-  // The last settings that the swarm tries are usually the final ones, so their scenario is kept.
-  std::optional<ReadResult> read;
-  std::vector<Setting> tried;
-  const auto objection = [&](const std::vector<Setting>& drawn) -> std::string {
-    tried = drawn;
-    read = try_to_read(drawn, false);
-    return read->scenario ? "" : read->errors.front().message;
-  };
-  SwarmDraw draw = draw_swarm(scenario, options_.like.value_or(seed),
-                              parse_settings(options_.settings), objection,
-                              pilot(scenario).pilot.get(), experiments);
-  const auto same = [](const Setting& a, const Setting& b) {
-    return a.path == b.path && a.value == b.value;
-  };
-  if (!read || !std::ranges::equal(tried, draw.settings, same)) objection(draw.settings);
-  std::shared_ptr<Scenario> swarmed = scenario_in(std::move(*read));
+  SEEDBED_ASSERT(for_swarms_ != nullptr, "a file that has been read is a map");
+  const std::vector<Setting> own = pinned();
+  auto [draw, read] = for_swarms_->read(own, [&](const auto& objection) {
+    return draw_swarm(scenario, options_.like.value_or(seed), own, objection,
+                      pilot(scenario).pilot.get(), experiments);
+  });
+  std::shared_ptr<Scenario> swarmed = scenario_in(std::move(read));
   swarmed->world.seed = seed;
   return {std::move(draw), std::move(swarmed)};
 }
@@ -170,7 +150,10 @@ void note_rejected(const SwarmDraw& draw, Listener& listener) {
 }
 
 std::shared_ptr<Scenario> ScenarioSource::read(std::span<const Setting> more) const {
-  return scenario_in(try_to_read(more, true));
+  std::vector<Setting> settings = pinned();
+  settings.insert(settings.end(), more.begin(), more.end());
+  return scenario_in(parsed_ ? read_parsed_scenario(path_, *parsed_, settings)
+                             : read_scenario(path_, text_, settings));
 }
 
 std::shared_ptr<Scenario> ScenarioSource::scenario_in(ReadResult read) const {
@@ -190,7 +173,7 @@ std::shared_ptr<Scenario> ScenarioSource::scenario_in(ReadResult read) const {
 YamlNode ScenarioSource::tree(std::span<const Setting> more) const {
   std::vector<Setting> settings = parse_settings(options_.settings);
   settings.insert(settings.end(), more.begin(), more.end());
-  if (!options_.mutant.empty()) settings.push_back({"mutant", options_.mutant});
+  if (!options_.mutant.empty()) settings.push_back({"mutant", text_to_line(options_.mutant)});
   Errors errors(names_of_sources(options_.file, settings));
   std::optional<YamlNode> root = parse_yaml(text_, 0, "", errors);
   if (!root) throw BadInput(options_.file + ": not a valid scenario");

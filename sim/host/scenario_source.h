@@ -21,6 +21,10 @@
 #include "sim/scenario/settings.h"
 #include "sim/scenario/yaml/yaml_tree.h"
 
+namespace seedbed::detail {
+class SwarmSource;
+}
+
 namespace seedbed::host {
 
 struct ScenarioOptions {
@@ -30,7 +34,7 @@ struct ScenarioOptions {
   std::string mutant;
   std::vector<std::string> plugins;
   bool swarm = false;                  // what the seed draws on top (sim/explore/swarm.h)
-  std::optional<std::uint64_t> after;  // another seed, which runs first in the same process
+  std::string after = {};  // A SeedList of other seeds, which run first in the same process.
   std::string timeout = {};            // a duration; "": the default (limits.h)
   std::string memory = {};             // a size; "": a share of what the machine has
   /// With `swarm`: the seed that draws the settings, instead of the run's own.
@@ -102,8 +106,6 @@ class ScenarioSource {
   const std::string& text() const { return text_; }
 
  private:
-  /// No run depends on the items of `swarm:`, and checking them costs more than a short run.
-  ReadResult try_to_read(std::span<const Setting> more, bool with_items) const;
   std::shared_ptr<Scenario> scenario_in(ReadResult read) const;
   bool pins_faults() const;
   void check_experiments(const Scenario& scenario) const;
@@ -112,7 +114,7 @@ class ScenarioSource {
   std::string path_;  // of the file that `options_` names
   std::string text_;
   std::shared_ptr<const YamlNode> parsed_;  // It is null if the text has a syntax error.
-  std::shared_ptr<const YamlNode> without_items_;
+  std::shared_ptr<const detail::SwarmSource> for_swarms_;
   mutable std::optional<PilotOutcome> pilot_;
 };
 

@@ -1,4 +1,4 @@
-#include "sim/host/drivers/tiny_runs.h"
+#include "sim/host/tiny_runs.h"
 
 #include "sim/explore/tiny_worlds.h"
 #include "sim/host/worker.h"
@@ -11,11 +11,13 @@ RunRow run_with_tiny_worlds(const Scenario& scenario, std::span<const Setting> p
   const auto run_tiny = [&](std::uint64_t tiny_seed) {
     place.note_tiny_seed(tiny_seed);
     RunRow row = run(tiny_seed);
+    place.end_run();  // A crash in a destructor belongs to this seed.
     row.details.tiny_seed = tiny_seed;
     return row;
   };
   if (const auto deadly = place.deadly_tiny_seed()) return run_tiny(*deadly);
   RunRow row = run(seed);
+  place.end_run();
   if (is_failure(row.ending)) return row;
   detail::TinyWorlds worlds(scenario, pinned, seed, row.events);
   while (const auto tiny_seed = worlds.next()) {

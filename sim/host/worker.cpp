@@ -20,6 +20,7 @@
 #include "sim/base/os/platform.h"
 #include "sim/base/text.h"
 #include "sim/host/process_state.h"
+#include "sim/host/result_descriptor.h"
 
 namespace seedbed::host {
 
@@ -107,6 +108,12 @@ class Alarm {
     now_.passed = kNone;
     now_.place->count_run();
   }
+  static void begin_output(const char* name) {
+    if (now_.place == nullptr) return;
+    if (now_.place->output() == nullptr) now_.timeout *= kOutputTimeFactor;
+    now_.passed = kNone;
+    now_.place->note_output(name);
+  }
   static void stop() {
     const itimerval none{};
     setitimer(ITIMER_PROF, &none, nullptr);
@@ -161,10 +168,10 @@ bool ends_in_time(int pid, int end, const WorkerLimits& limits, const Workplace&
   std::chrono::nanoseconds waited{0};
   std::uint32_t run = 0;
   while (limits.timeout.count() == 0 || waited / kWallTimeFactor <= limits.timeout ||
-         is_runnable(pid)) {
+         place.output() != nullptr || is_runnable(pid)) {
     pollfd closed{end, POLLIN, 0};
     if (poll(&closed, 1, static_cast<int>(kPollInterval.count())) > 0) return true;
-    pollfd writable{STDOUT_FILENO, POLLOUT, 0};
+    pollfd writable{result_descriptor, POLLOUT, 0};
     if (poll(&writable, 1, 0) > 0) waited += kPollInterval;
     if (std::exchange(run, place.earlier_runs()) != place.earlier_runs()) waited = {};
   }
@@ -292,9 +299,20 @@ Outcome run_apart(const WorkerLimits& limits, Workplace& place, const std::funct
   }
   Death death = in_time ? death_of(status, limits, place) : overdue(limits, place);
   death.run = place.earlier_runs();
+  death.output = place.output();
   return {std::nullopt, std::move(death)};
 }
 
 void begin_next_run() { Alarm::restart(); }
+
+void begin_output(const char* name) { Alarm::begin_output(name); }
+
+std::optional<Death> death_at_teardown(const WorkerLimits& limits, Workplace& place) {
+  Workplace trial;
+  Outcome outcome = run_apart(limits, trial, [&] { return place.detach(), place.end_run(), 0; });
+  if (outcome.exit_code) return std::nullopt;
+  outcome.death.message += " in a destructor";
+  return std::move(outcome.death);
+}
 
 }  // namespace seedbed::host

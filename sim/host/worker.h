@@ -25,6 +25,9 @@ std::uint64_t within_inherited_limit(std::uint64_t memory);
 /// How many times the limit on CPU time a run may take on the clock.
 inline constexpr int kWallTimeFactor = 10;
 
+/// How many times the limit on CPU time an explanation or an output may take.
+inline constexpr int kOutputTimeFactor = 10;
+
 /// Runs a job in that place.
 using RunOne = std::function<RunRow(Job, Workplace&)>;
 
@@ -53,5 +56,10 @@ struct Outcome {
 Outcome run_apart(const WorkerLimits& limits, Workplace& place, const std::function<int()>& body);
 /// For a `body` that has many runs outside of its place: the next one begins, with the whole limit.
 void begin_next_run();
+/// The verdict stands, and this output follows with a time limit of its own. `name` must be a
+/// literal, and becomes Death::output.
+void begin_output(const char* name);
+/// Destroys the run of `place` in a copy of this process, and returns how that died, if it did.
+std::optional<Death> death_at_teardown(const WorkerLimits& limits, Workplace& place);
 
 }  // namespace seedbed::host

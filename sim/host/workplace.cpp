@@ -66,6 +66,15 @@ void Workplace::end_run() {
   if (shared_->runs.exchange(false)) run().~Run();
 }
 
+void Workplace::detach() {
+  auto* const bytes = reinterpret_cast<std::byte*>(shared_);
+  const std::vector<std::byte> copy(bytes, bytes + sizeof(Shared));
+  if (mmap(bytes, copy.size(), PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1,
+           0) == MAP_FAILED)
+    throw std::bad_alloc();
+  std::ranges::copy(copy, bytes);
+}
+
 void Workplace::change_protocol(const Protocol* next) {
   const Protocol* const before = shared_->protocol.exchange(next);
   if (before != nullptr && before != next) detail::runtime_of(*before).clean_up_after_process();

@@ -35,6 +35,7 @@ struct Death {
   std::uint64_t reached = 0;  // Events executed, or 0 if no run was in progress.
   Time at = {};               // The run's simulated time.
   std::optional<std::uint64_t> tiny_seed = {};  // The tiny world that the job was running.
+  const char* output = nullptr;  // What it was writing after its verdict, if anything.
 
   /// Whether repeating the run can identify the event or the multiplying message.
   bool is_worth_repeating() const { return event != 0 || storm != 0; }
@@ -88,6 +89,12 @@ class Workplace {
   void note_cpu_time(std::chrono::microseconds used) { shared_->cpu_us = used.count(); }
   std::chrono::microseconds cpu_time() const { return std::chrono::microseconds(shared_->cpu_us); }
 
+  /// Records that the verdict stands, and that this output follows. `name` must be a literal.
+  void note_output(const char* name) { shared_->output = name; }
+  const char* output() const { return shared_->output; }
+  /// From now on, what this process does here stays unknown to the others.
+  void detach();
+
   /// Records that the process exited normally with this code.
   void finish(int code) { shared_->exit_code = code; }
   std::optional<int> exit_code() const;
@@ -107,6 +114,7 @@ class Workplace {
     std::atomic<int> exit_code = -1;
     std::atomic<const Protocol*> protocol = nullptr;  // That of the latest run.
     std::atomic<std::uint64_t> tiny_seed = 0;
+    std::atomic<const char*> output = nullptr;
   };
   Run& run() const { return *std::launder(reinterpret_cast<Run*>(shared_->run)); }
 

@@ -64,9 +64,8 @@ void ProgramKeys::check_clients(const Cursor& keys, const WorkloadConfig& worklo
 void ProgramKeys::add_words(PropertyWords& words) const { words.has_logs = true; }
 
 /// Its state is elsewhere, so it cannot be booted here.
-void ProgramKeys::list_fields(const Protocol&, const std::shared_ptr<const ProcessBase>& prototype,
-                              FieldSink& sink) const {
-  prototype->fields(sink);
+void ProgramKeys::list_fields(const Scenario& scenario, std::size_t, FieldSink& sink) const {
+  scenario.protocol->make(scenario.parameters)->fields(sink);
 }
 
 /// A model writes a few bytes where a real program writes whole pages.

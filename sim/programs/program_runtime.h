@@ -18,8 +18,7 @@ class ProgramKeys : public detail::RuntimeKeys {
   const FaultInfo* own_fault(std::string_view) const override { return nullptr; }
   std::vector<std::string_view> betrayals() const override { return {kAsMute}; }
   void add_words(PropertyWords& words) const override;
-  void list_fields(const Protocol&, const std::shared_ptr<const ProcessBase>& prototype,
-                   FieldSink& sink) const override;
+  void list_fields(const Scenario& scenario, std::size_t, FieldSink& sink) const override;
 
  protected:
   static void choose_defaults(const Cursor& root, Scenario& s);

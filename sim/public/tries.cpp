@@ -17,17 +17,19 @@
 #include "sim/base/text.h"
 #include "sim/check/history/check_report.h"
 #include "sim/explore/swarm.h"
+#include "sim/explore/swarm_source.h"
 #include "sim/host/drivers/shrink_driver.h"
-#include "sim/host/drivers/tiny_runs.h"
 #include "sim/host/errors.h"
 #include "sim/host/named_files.h"
 #include "sim/host/output/output_guard.h"
+#include "sim/host/tiny_runs.h"
 #include "sim/report/analysis/exhaust_report.h"
 #include "sim/report/result_json.h"
 #include "sim/report/run_page.h"
 #include "sim/run/evaluation/lookups.h"
 #include "sim/run/result.h"
 #include "sim/scenario/yaml/text_file.h"
+#include "sim/scenario/yaml/yaml_line.h"
 
 namespace seedbed {
 
@@ -42,6 +44,7 @@ struct Source {
   std::optional<YamlNode> root;
   std::string text = {};
   std::vector<Setting> settings = {};  // `scenario` and `root` already include them.
+  std::shared_ptr<const detail::SwarmSource> tree = {};
 };
 
 Source parse(const std::string& file, const std::string& text, std::vector<Setting> settings) {
@@ -53,31 +56,31 @@ Source parse(const std::string& file, const std::string& text, std::vector<Setti
   }
   Errors errors({file});
   std::optional<YamlNode> root = parse_yaml(text, 0, "", errors);
+  auto tree = std::make_shared<const detail::SwarmSource>(file, *root);
   apply_settings(settings, *root, errors);
-  return {std::move(*found.scenario), file, std::move(root), text, std::move(settings)};
+  return {std::move(*found.scenario), file,           std::move(root), text,
+          std::move(settings),        std::move(tree)};
 }
 
 Source read(const std::string& file, std::vector<Setting> settings, std::string_view mutant) {
-  if (!mutant.empty()) settings.push_back({"mutant", std::string(mutant)});
+  if (!mutant.empty()) settings.push_back({"mutant", text_to_line(mutant)});
   const FileText text = read_text_file(file, kMostBytes);
   if (!text.error.empty()) throw std::invalid_argument(file + ": " + text.error);
   return parse(file, text.text, std::move(settings));
 }
 
-/// Adds the settings that the swarm chooses for this seed, if the test asks for a swarm.
+/// Returns the scenario with the settings that the swarm chooses for this seed, and all settings.
+std::pair<Scenario, std::vector<Setting>> swarmed(const Source& source, std::uint64_t seed) {
+  auto [draw, read] = source.tree->read(source.settings, [&](const auto& objection) {
+    return draw_swarm(source.scenario, seed, source.settings, objection);
+  });
+  if (!read.scenario) throw std::invalid_argument(read.errors.front().text());
+  draw.settings.insert(draw.settings.begin(), source.settings.begin(), source.settings.end());
+  return {std::move(*read.scenario), std::move(draw.settings)};
+}
+
 Source for_seed(const Source& source, std::uint64_t seed, const Tries& tries) {
-  if (!tries.swarm) return source;
-  const auto and_then = [&](const std::vector<Setting>& more) {
-    std::vector<Setting> all = source.settings;
-    all.insert(all.end(), more.begin(), more.end());
-    return all;
-  };
-  const auto objection = [&](const std::vector<Setting>& more) {
-    const ReadResult tried = read_scenario(source.file, source.text, and_then(more));
-    return tried.scenario ? "" : tried.errors.front().message;
-  };
-  return parse(source.file, source.text,
-               and_then(draw_swarm(source.scenario, seed, source.settings, objection).settings));
+  return tries.swarm ? parse(source.file, source.text, swarmed(source, seed).second) : source;
 }
 
 /// Renders the conflicting operations, if the violation is in the history.
@@ -126,8 +129,8 @@ host::Pool pool_of(const Tries& tries) {
   return {*tries.jobs != 0 ? *tries.jobs : os::usable_cpus(), {std::chrono::minutes(5)}};
 }
 
-std::shared_ptr<const Scenario> with_seed(const Scenario& scenario, std::uint64_t seed) {
-  auto one = std::make_shared<Scenario>(scenario);
+std::shared_ptr<const Scenario> with_seed(Scenario scenario, std::uint64_t seed) {
+  auto one = std::make_shared<Scenario>(std::move(scenario));
   one->world.seed = seed;
   return one;
 }
@@ -232,7 +235,8 @@ Found first_failure(const Source& source, const Tries& tries,
   const auto run_one = [&](Job job, host::Workplace& place) {
     const std::uint64_t own = seed_at(job.seed);
     const auto run_seed = [&](std::uint64_t seed) {
-      Run& run = place.begin(with_seed(for_seed(source, seed, tries).scenario, seed));
+      Run& run =
+          place.begin(with_seed(tries.swarm ? swarmed(source, seed).first : source.scenario, seed));
       run.to_end();
       const Result result = judge(run);
       // A tiny world counts only if it violates a check.

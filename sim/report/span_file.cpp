@@ -6,6 +6,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "sim/base/append.h"
 #include "sim/report/masking.h"
 #include "sim/run/result.h"
 #include "sim/run/runtime.h"
@@ -14,20 +15,31 @@ namespace seedbed::host {
 
 namespace {
 
-using Json = nlohmann::ordered_json;
-
 /// The values are those of OpenTelemetry's trace.proto.
 enum SpanKind { kInternal = 1, kServer = 2, kClient = 3 };
 constexpr int kStatusError = 2;
 
-Json attribute(std::string_view key, std::string_view text, const char* type = "stringValue") {
-  return {{"key", key}, {"value", {{type, text}}}};
+bool is_plain_json(std::string_view text) {
+  return std::ranges::all_of(text,
+                             [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; });
 }
 
-std::string id_of(std::uint64_t span) { return fmt::format("{:016x}", span); }
-std::string id_of(const TraceId& id) { return id_of(id.event) + id_of(id.digest); }
-/// The Protocol Buffers JSON mapping encodes 64-bit integers as strings.
-std::string nanoseconds(Time t) { return std::to_string(t.count()); }
+/// Appends the text as a string of JSON.
+void append_quoted(std::string& out, std::string_view text) {
+  if (is_plain_json(text)) return append_to(out, "\"", text, "\"");
+  out += nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+void append_attribute(std::string& out, std::string_view key, std::string_view text) {
+  append_to(out, R"({"key":")", key, R"(","value":{"stringValue":)");
+  append_quoted(out, text);
+  out += "}}";
+}
+
+void append_ids(std::string& out, const TraceId& trace, std::uint64_t span) {
+  append_to(out, R"({"traceId":")", HexWord{trace.event}, HexWord{trace.digest}, R"(","spanId":")",
+            HexWord{span}, "\"");
+}
 
 /// The service that the node is an instance of: its group, if the scenario has groups.
 std::string service_name(const Scenario& scenario, NodeId node) {
@@ -48,24 +60,27 @@ SpanKind kind_of(const Trace& trace, const Span& span) {
   return span.from && !answer ? kServer : kInternal;
 }
 
-Json span_json(const Trace& trace, const Span& span) {
-  Json json{{"traceId", id_of(trace.id)}, {"spanId", id_of(span.event)}};
-  if (span.parent != Span::kNone) json["parentSpanId"] = id_of(trace.spans[span.parent].event);
-  json["name"] = begins_operation(trace, span) ? trace.operation : span.name;
-  json["kind"] = static_cast<int>(kind_of(trace, span));
-  json["startTimeUnixNano"] = nanoseconds(span.start);
-  json["endTimeUnixNano"] = nanoseconds(span.end);
-  Json& attributes = json["attributes"];
-  attributes.push_back(attribute("seedbed.event", std::to_string(span.event), "intValue"));
-  if (!span.content.empty()) attributes.push_back(attribute("seedbed.content", span.content));
+/// The Protocol Buffers JSON mapping encodes 64-bit integers as strings.
+void append_span(std::string& out, const Trace& trace, const Span& span) {
+  append_ids(out, trace.id, span.event);
+  if (span.parent != Span::kNone)
+    append_to(out, R"(,"parentSpanId":")", HexWord{trace.spans[span.parent].event}, "\"");
+  out += R"(,"name":)";
+  append_quoted(out, begins_operation(trace, span) ? trace.operation : span.name);
+  append_to(out, R"(,"kind":)", static_cast<int>(kind_of(trace, span)), R"(,"startTimeUnixNano":")",
+            span.start.count(), R"(","endTimeUnixNano":")", span.end.count(),
+            R"(","attributes":[{"key":"seedbed.event","value":{"intValue":")", span.event, "\"}}");
+  if (!span.content.empty()) append_attribute(out += ',', "seedbed.content", span.content);
+  out += ']';
   if (span.follows != 0) {
-    const Json link{{"traceId", id_of(span.followed)}, {"spanId", id_of(span.follows)}};
-    json["links"].push_back(link);
+    append_ids(out += R"(,"links":[)", span.followed, span.follows);
+    out += "}]";
   }
   if (!span.failure.empty()) {
-    json["status"] = {{"message", span.failure}, {"code", kStatusError}};
+    append_quoted(out += R"(,"status":{"message":)", span.failure);
+    append_to(out, R"(,"code":)", kStatusError, "}");
   }
-  return json;
+  out += '}';
 }
 
 }  // namespace
@@ -80,20 +95,28 @@ SpanFile::SpanFile(const Run& run, Probability sampled, Sink sink, MessageLog::W
 
 void SpanFile::write(const Trace& trace) {
   if (trace.spans[0].start < window_.from || trace.spans[0].start >= window_.until) return;
-  std::map<NodeId, Json> spans;
-  for (const Span& span : trace.spans) {
-    const bool wanted = window_.nodes.empty() || std::ranges::count(window_.nodes, span.node) > 0;
-    if (wanted) spans[span.node].push_back(span_json(trace, span));
+  std::vector<std::pair<NodeId, std::size_t>> order;
+  order.reserve(trace.spans.size());
+  for (std::size_t i = 0; i < trace.spans.size(); ++i) {
+    const NodeId node = trace.spans[i].node;
+    if (window_.nodes.empty() || std::ranges::contains(window_.nodes, node))
+      order.emplace_back(node, i);
   }
-  for (auto& [node, of_node] : spans) {
-    Json line;
-    Json& resource = line["resource"]["attributes"];
-    resource.push_back(attribute("service.name", service_name(run_.scenario(), node)));
-    resource.push_back(attribute("service.instance.id", run_.scenario().node_names()(node)));
-    Json& scope = line["scopeSpans"][0];
-    scope["scope"]["name"] = "seedbed";
-    scope["spans"] = std::move(of_node);
-    held_.push_back(line.dump(-1, ' ', false, Json::error_handler_t::replace));
+  std::ranges::sort(order);
+  for (auto next = order.begin(); next != order.end();) {
+    const NodeId node = next->first;
+    std::string& resource = resources_[node];
+    if (resource.empty()) {
+      resource = R"({"resource":{"attributes":[)";
+      append_attribute(resource, "service.name", service_name(run_.scenario(), node));
+      append_attribute(resource += ',', "service.instance.id", run_.scenario().node_names()(node));
+      resource += R"(]},"scopeSpans":[{"scope":{"name":"seedbed"},"spans":[)";
+    }
+    line_ = resource;
+    for (; next != order.end() && next->first == node; ++next, line_ += ',')
+      append_span(line_, trace, trace.spans[next->second]);
+    line_.pop_back();
+    held_.push_back(line_ += "]}]}");
   }
   if (is_streamed_) flush();
 }

@@ -9,6 +9,8 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
+#include <string>
 #include <string_view>
 
 #include "sim/run/run.h"
@@ -36,6 +38,8 @@ class SpanFile {
   Sink sink_;
   MessageLog::Window window_;
   SpanTrace trace_;
+  std::map<NodeId, std::string> resources_;  // How the lines of each node begin.
+  std::string line_;
   std::vector<std::string> held_;  // The lines that are not yet masked and written.
   /// A real server may answer a request at any later time, and may log a token before the client
   /// has captured it.

@@ -13,10 +13,9 @@
 
 namespace seedbed {
 
-/// Tells a server's process all that it must know before it boots.
-static std::unique_ptr<ProcessBase> deployed(std::unique_ptr<ProcessBase> process,
-                                             const Protocol& protocol,
-                                             const Deployment& deployment) {
+std::unique_ptr<ProcessBase> detail::deployed(std::unique_ptr<ProcessBase> process,
+                                              const Protocol& protocol,
+                                              const Deployment& deployment) {
   if (protocol.use_groups != nullptr) protocol.use_groups(*process, deployment.groups);
   if (protocol.deploy != nullptr) protocol.deploy(*process, deployment);
   return process;
@@ -92,7 +91,7 @@ static std::vector<std::shared_ptr<const ProcessBase>> prototypes_of(
     const auto factory = [make, shared = run.shared_scenario(), groups, parameters] {
       Deployment deployment = detail::deployment_of(*shared, *groups);
       deployment.parameters = *parameters;
-      return deployed(make(*parameters), *shared->protocol, deployment);
+      return detail::deployed(make(*parameters), *shared->protocol, deployment);
     };
     // The deleter keeps the parameters, to which the process may point.
     servers.emplace_back(factory().release(), [parameters](const ProcessBase* p) { delete p; });
@@ -115,7 +114,7 @@ static void add_servers(Run& run) {
   const auto servers = prototypes_of(run, usual);
   for (const TraitorInfo& traitor : protocol.traitors) {
     world.add_deceiver(traitor.name,
-                       deployed(traitor.make(scenario.parameters), protocol, deployment));
+                       detail::deployed(traitor.make(scenario.parameters), protocol, deployment));
   }
   const auto add_until = [&](std::uint32_t last, const auto& classes) {
     for (NodeId n{world.nodes() + 1}; n.value <= std::min(last, scenario.servers()); ++n.value)

@@ -15,6 +15,9 @@ namespace detail {
 
 /// What the protocol is told before its first node boots. `groups` must outlive the result.
 Deployment deployment_of(const Scenario& scenario, std::span<const std::uint32_t> groups = {});
+/// Tells a server's process all that it must know before it boots.
+std::unique_ptr<ProcessBase> deployed(std::unique_ptr<ProcessBase> process,
+                                      const Protocol& protocol, const Deployment& deployment);
 
 void add_nodes(Run& run);
 

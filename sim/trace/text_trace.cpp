@@ -1,27 +1,37 @@
 #include "sim/trace/text_trace.h"
 
+#include "sim/base/append.h"
 #include "sim/base/text.h"
 
 namespace seedbed {
 
-std::string TextTrace::name(NodeId n) const { return n ? names_(n) : "-"; }
+const std::string& TextTrace::name(NodeId n) {
+  while (known_names_.size() <= n.value)
+    known_names_.push_back(names_({static_cast<std::uint32_t>(known_names_.size())}));
+  return known_names_[n.value];
+}
 
-std::string TextTrace::content(const PayloadHeader& payload) const {
-  std::string text;
-  payload.type->text(payload.object(), text);
-  return names_.rewritten_content(std::move(text));
+const std::string& TextTrace::content(const PayloadHeader& payload, std::uint64_t since) {
+  Shown& shown = shown_[payload.digest % shown_.size()];
+  if (shown.payload == &payload && shown.digest == payload.digest && shown.event >= since)
+    return shown.text;
+  shown.payload = &payload, shown.digest = payload.digest, shown.event = event_;
+  shown.text.clear();
+  payload.type->text(payload.object(), shown.text);
+  return shown.text = names_.rewritten_content(std::move(shown.text));
 }
 
 void TextTrace::on_send(const MessageKey& key, const PayloadHeader& message, const Fate& fate,
                         bool cut) {
-  line_ = fmt::format("  {}  {} -> {}  ", to_text(key.sent), name(key.from), name(key.to));
-  line_ += content(message);
+  line_.clear();
+  append_to(line_, "  ", to_text(key.sent), "  ", name(key.from), " -> ", name(key.to), "  ",
+            content(message, event_));
   if (cut) {
     line_ += "  cut";
   } else if (fate.lost) {
     line_ += "  lost";
   } else {
-    line_ += fate.held ? "  held" : "  " + to_text(fate.delay);
+    append_to(line_, "  ", fate.held ? "held" : to_text(fate.delay));
     if (fate.replayed) line_ += " and again when the fault ends";
     if (fate.duplicated) line_ += " and again " + to_text(fate.duplicate_delay);
   }
@@ -31,11 +41,14 @@ void TextTrace::on_send(const MessageKey& key, const PayloadHeader& message, con
 
 void TextTrace::on_event(std::uint64_t number, Time now, const Event& event,
                          const PayloadHeader* payload, std::uint64_t digest) {
-  line_ =
-      fmt::format("#{}  {}  {}  {}", number, to_text(now), name(event.node), name_of(event.kind()));
-  if (payload != nullptr) line_ += "  " + content(*payload);
-  if (event.kind() == Event::Kind::kMessage) line_ += "  from " + name(event.from);
-  line_ += fmt::format("  digest={:016x}\n", digest);
+  const bool is_message = event.kind() == Event::Kind::kMessage;
+  event_ = number;
+  line_.clear();
+  append_to(line_, "#", number, "  ", to_text(now), "  ", name(event.node), "  ",
+            name_of(event.kind()));
+  if (payload != nullptr) append_to(line_, "  ", content(*payload, is_message ? 0 : number));
+  if (is_message) append_to(line_, "  from ", name(event.from));
+  append_to(line_, "  digest=", HexWord{digest}, "\n");
   sink_(line_);
 }
 

@@ -6,9 +6,11 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/world/world.h"
 
@@ -28,12 +30,22 @@ class TextTrace : public Observer {
                 std::uint64_t digest) override;
 
  private:
-  std::string content(const PayloadHeader& payload) const;
-  std::string name(NodeId n) const;
+  /// A message is shown for each receiver, and again when it arrives, so its text is kept.
+  struct Shown {
+    const PayloadHeader* payload = nullptr;
+    std::uint64_t digest = 0, event = 0;
+    std::string text;
+  };
+  /// It may return a text that was made in the event `since` or later.
+  const std::string& content(const PayloadHeader& payload, std::uint64_t since);
+  const std::string& name(NodeId n);
 
   NodeNames names_;
   Sink sink_;
   std::string line_;
+  std::uint64_t event_ = 0;
+  std::vector<Shown> shown_ = std::vector<Shown>(256);
+  std::deque<std::string> known_names_ = {"-"};
 };
 
 }  // namespace seedbed

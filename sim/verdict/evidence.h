@@ -26,8 +26,8 @@ struct Server {
   bool is_spare = false;
   bool is_harmed = false;  // A fault removed it, or damaged or erased its disk.
   bool has_restarted = false;
-  bool is_addressed = false;  // Clients call a name that it shares, so they meet it by chance.
-  bool is_redundant = false;  // With `serving: any`, another instance serves in its place.
+  bool is_addressed = false;    // Clients call a name that it shares, so they meet it by chance.
+  bool is_redundant = false;    // With `serving: any`, another instance serves in its place.
   bool may_be_standby = false;  // It declines requests, and no key says whether it may.
 };
 

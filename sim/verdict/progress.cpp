@@ -11,22 +11,40 @@ namespace seedbed::verdict {
 
 namespace {
 
-/// Whether the key certainly held the expected value throughout this compare-and-set: every other
-/// write that may have taken effect ended before the write of that value began.
-bool expected_the_current_value(const Operation& cas, std::span<const Operation> operations) {
-  const Operation* last = nullptr;
-  std::uint64_t others_ended = 0;
-  for (const Operation& op : operations) {
-    if (op.invoked > cas.returned) break;
-    const bool may_write =
-        op.command.function != kv::Function::kRead && op.completion != Completion::kFail;
-    if (!may_write || op.command.key != cas.command.key) continue;
-    if (last != nullptr) others_ended = std::max(others_ended, last->returned);
-    last = &op;
+/// The writes of each key that may have taken effect, in the order in which they began.
+class WritesByKey {
+ public:
+  explicit WritesByKey(std::span<const Operation> operations) {
+    for (const Operation& op : operations) {
+      if (op.command.function == kv::Function::kRead || op.completion == Completion::kFail)
+        continue;
+      std::vector<Write>& writes = writes_[op.command.key];
+      const std::uint64_t others_ended =
+          writes.empty() ? 0 : std::max(writes.back().others_ended, writes.back().op->returned);
+      writes.push_back({&op, others_ended});
+    }
   }
-  return last != nullptr && last->command.value == cas.command.expected &&
-         others_ended < last->invoked && last->returned < cas.invoked;
-}
+
+  /// Whether the key certainly held the expected value throughout this compare-and-set: every other
+  /// write that may have taken effect ended before the write of that value began.
+  bool held_expected_value(const Operation& cas) const {
+    const auto found = writes_.find(cas.command.key);
+    if (found == writes_.end()) return false;
+    const auto later = std::ranges::upper_bound(found->second, cas.returned, {},
+                                                [](const Write& w) { return w.op->invoked; });
+    if (later == found->second.begin()) return false;
+    const auto& [last, others_ended] = *std::prev(later);
+    return last->command.value == cas.command.expected && others_ended < last->invoked &&
+           last->returned < cas.invoked;
+  }
+
+ private:
+  struct Write {
+    const Operation* op;
+    std::uint64_t others_ended;  // When the last of the earlier writes did.
+  };
+  std::map<kv::Key, std::vector<Write>> writes_;
+};
 
 /// An attempt counts against its kind if the operations of other kinds around it succeeded.
 bool has_unexplained_failures(const Promise& promise, std::string_view function,
@@ -38,13 +56,14 @@ bool has_unexplained_failures(const Promise& promise, std::string_view function,
   const bool answers_cas = std::ranges::any_of(operations, [](const Operation& op) {
     return op.command.function == kv::Function::kCas && op.completion == Completion::kFail;
   });
+  const WritesByKey writes(operations);
   const auto has_excuse = [&](const Operation& op) {
     const bool rejected = op.completion == Completion::kFail;
     if (op.command.function != kv::Function::kCas) {
       return rejected && function == workload.may_be_rejected;
     }
     // A compare-and-set that timed out might have mismatched, as the completed ones did.
-    return rejected ? !expected_the_current_value(op, operations) : answers_cas;
+    return rejected ? !writes.held_expected_value(op) : answers_cas;
   };
   std::uint64_t failures = 0;
   std::uint64_t since_success = 0;

@@ -1,6 +1,7 @@
 // Boost before all else: some of its headers use names that are poison to ours.
 #include <boost/graph/adjacency_list.hpp>
 #include <boost/graph/breadth_first_search.hpp>
+#include <boost/graph/compressed_sparse_row_graph.hpp>
 #include <boost/graph/connected_components.hpp>
 
 #include "sim/base/poison.h"
@@ -220,22 +221,12 @@ Links links_of(const TopologyConfig& config, std::uint32_t count, std::uint64_t 
 }  // namespace
 
 struct Topology::Routes {
-  Directed open;                    // the edges that are not cut; neighbours in order
-  std::vector<std::uint16_t> hops;  // row by row: from, to
+  explicit Routes(std::size_t count) : open(count) {}
 
-  explicit Routes(std::size_t count) : open(count), hops(count * count) {}
-
-  std::size_t size() const { return boost::num_vertices(open); }
-  std::uint16_t at(std::size_t from, std::size_t to) const { return hops[from * size() + to]; }
-
-  void measure() {
-    for (std::size_t from = 0; from < size(); ++from) {
-      auto* row = hops.data() + from * size();
-      boost::breadth_first_search(open, from,
-                                  boost::visitor(boost::make_bfs_visitor(
-                                      boost::record_distances(row, boost::on_tree_edge()))));
-    }
-  }
+  Directed open;  // the edges that are not cut; neighbours in order
+  boost::compressed_sparse_row_graph<boost::directedS, boost::no_property, boost::no_property,
+                                     boost::no_property, std::uint32_t>
+      reversed;
 };
 
 Topology Topology::make(const TopologyConfig& config, std::uint32_t count, std::uint64_t seed) {
@@ -267,17 +258,32 @@ Topology Topology::make(const TopologyConfig& config, std::uint32_t count, std::
 void Topology::cut(const std::function<bool(NodeId from, NodeId to)>& is_cut) {
   if (complete()) return;
   auto routes = std::make_shared<Routes>(count_);
+  Links reversed;
   const auto open = [&](NodeId from, NodeId to) {
     if (is_cut && is_cut(from, to)) return;
     boost::add_edge(from.value - 1, to.value - 1, routes->open);
+    reversed.emplace_back(to.value - 1, from.value - 1);
   };
   // Edges are in order, and so are the neighbours of every node: first the lower, then the higher.
   for (const auto& [a, b] : edges_) {
     open(a, b);
     open(b, a);
   }
-  routes->measure();
+  routes->reversed = {boost::edges_are_unsorted_multi_pass, reversed.begin(), reversed.end(),
+                      count_};
   routes_ = std::move(routes);
+  whole_.resize(count_);
+  while_cut_.assign(reversed.size() < 2 * edges_.size() ? count_ : 0, nullptr);
+}
+
+const Topology::Distances& Topology::distances_to(NodeId b) const {
+  auto& known = (while_cut_.empty() ? whole_ : while_cut_)[b.value - 1];
+  if (known != nullptr) return *known;
+  auto row = std::make_shared<Distances>(count_);
+  boost::breadth_first_search(routes_->reversed, b.value - 1,
+                              boost::visitor(boost::make_bfs_visitor(
+                                  boost::record_distances(row->data(), boost::on_tree_edge()))));
+  return *(known = std::move(row));
 }
 
 std::uint32_t Topology::hops(NodeId a, NodeId b) const {
@@ -285,15 +291,15 @@ std::uint32_t Topology::hops(NodeId a, NodeId b) const {
   // n0 wraps round to a number beyond any count.
   SEEDBED_ASSERT(a.value - 1 < count_ && b.value - 1 < count_,
                  "no route {} to {}: nodes are n1..n{}", to_text(a), to_text(b), count_);
-  return routes_->at(a.value - 1, b.value - 1);
+  return distances_to(b)[a.value - 1];
 }
 
 NodeId Topology::next(NodeId a, NodeId b) const {
   const std::uint32_t left = hops(a, b);
   if (left <= 1) return b;
   const auto [first, last] = boost::adjacent_vertices(a.value - 1, routes_->open);
-  const auto next = std::find_if(
-      first, last, [&](std::size_t v) { return routes_->at(v, b.value - 1) + 1U == left; });
+  const Distances& to_b = distances_to(b);
+  const auto next = std::find_if(first, last, [&](std::size_t v) { return to_b[v] + 1U == left; });
   return to_id(*next);
 }
 

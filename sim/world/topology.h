@@ -58,7 +58,7 @@ class Topology {
   /// The second node on that path: for two nodes apart from each other, with a way.
   NodeId next(NodeId a, NodeId b) const;
 
-  /// Recomputes all routes without the directed edges for which `is_cut(from, to)`, which is asked
+  /// Routes without the directed edges for which `is_cut(from, to)`, which is asked
   /// once each. Not cumulative: earlier cuts are healed, and an empty function cuts nothing. Cuts
   /// do not apply where it is complete().
   void cut(const std::function<bool(NodeId from, NodeId to)>& is_cut);
@@ -70,7 +70,13 @@ class Topology {
   bool complete_ = true;
   Edges edges_;
   std::shared_ptr<const std::vector<std::vector<NodeId>>> neighbours_;
+  using Distances = std::vector<std::uint16_t>;
+  /// Returns the hops from each node to this one, which are computed when they are first needed.
+  const Distances& distances_to(NodeId b) const;
+
   std::shared_ptr<const Routes> routes_;  // immutable: copies of a run share them
+  /// By destination. Those of the whole graph are kept while it is cut.
+  mutable std::vector<std::shared_ptr<const Distances>> whole_, while_cut_;
 };
 
 }  // namespace seedbed

@@ -7,9 +7,9 @@
 
 #include "sim/base/text_encoding.h"
 #include "sim/host/errors.h"
-#include "sim/programs/maelstrom/options.h"
 #include "sim/host/input/unpack.h"
 #include "sim/lib/schema/encoding.h"
+#include "sim/programs/maelstrom/options.h"
 #include "sim/programs/servers/conversation/script.h"
 #include "sim/programs/servers/conversation/secret_values.h"
 #include "sim/programs/servers/traffic/traffic.h"

@@ -83,7 +83,8 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
       {"tools/cli/commands/maelstrom.cpp", {{"create_directory_symlink", 1}, {"remove", 1}}},
       {"tools/cli/commands/merge.cpp", {{"merge_results", 1}}},
       {"tools/cli/common/standard_streams.h", {{"O_RDWR", 1}}},  // It opens only /dev/null.
-      {"tools/cli/run/run.cpp", {{"DataFolders", 1}, {"NodeLogs", 1}, {"SyscallLogs", 2}}},
+      {"tools/cli/run/run.cpp", {{"SyscallLogs", 1}}},
+      {"tools/cli/run/run_streams.cpp", {{"DataFolders", 1}, {"NodeLogs", 1}, {"SyscallLogs", 1}}},
       {"tools/cli/commands/sweep_results.cpp", {{"run_sweep", 1}}}};
   std::map<std::string, FileWrites> found;
   for (const Source& source : read_tree(testing::source_dir())) {
@@ -96,6 +97,21 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
   }
   EXPECT_THAT(found, ::testing::ContainerEq(expected))
       << "Open the file with Outputs::open before the run, and write it through the Output.";
+}
+
+TEST(OutputsLint, CommandsPrintOnlyThroughTheirStreams) {
+  for (const Source& source : read_tree(testing::source_dir())) {
+    if (!source.in("tools/cli/") || source.in("tools/cli/text/streams.")) continue;
+    for (std::size_t i = 0; i + 3 < source.tokens.size(); ++i) {
+      const Token &token = source.tokens[i], &first_argument = source.tokens[i + 3];
+      const bool is_print = token.is("::") && source.tokens[i + 1].is("print");
+      const bool is_wrong =
+          is_print ? first_argument.kind != Token::Kind::kWord || first_argument.is("stderr")
+                   : token.kind == Token::Kind::kWord && token.is("stdout");
+      EXPECT_FALSE(is_wrong) << source.path << ":" << token.line
+                             << ": use result_stream() or print_diagnostic()";
+    }
+  }
 }
 
 TEST(OutputsLint, FindsOtherWaysToWrite) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/base/os/replacement.h"
 #include "sim/explore/results/result_store.h"
 
 namespace seedbed {
@@ -21,9 +22,9 @@ void add_part(ResultStore& all, const std::string& path) {
   for (const Straggler& straggler : part.stragglers()) all.add_straggler(straggler);
   all.add_exercised(part.exercised().record());
   part.each([&](const RunRow& row) {
-    if (all.add(row)) return;
     const std::optional<RunRow> known = all.find(row.job);
-    if (!known || !known->digest || !row.digest || known->digest == row.digest) return;
+    if (all.add(row) || is_provisional(row) || is_provisional(known.value())) return;
+    if (!known->digest || !row.digest || known->digest == row.digest) return;
     if (known->details.dealt != row.details.dealt) {
       throw StoreError(fmt::format(
           "{}: seed {} has other experiments here than in another database; the parts of a search "
@@ -71,17 +72,18 @@ ResultStore merge_results(const std::string& out, const std::vector<std::string>
     throw StoreError(file + ": already exists; the merged database must be a new file");
   }
   const SweepHeader header = joined_header(inputs);
-  try {
-    ResultStore all = ResultStore::create(out, header);
-    for (const std::string& path : inputs) add_part(all, path);
+  const auto merge_into = [&](const std::string& path) {
+    ResultStore all = ResultStore::create(path, header);
+    for (const std::string& part : inputs) add_part(all, part);
     all.commit();
     return all;
-  } catch (...) {
-    for (const std::string& file : files) {
-      if (!out.empty()) std::filesystem::remove(file, none);
-    }
-    throw;
-  }
+  };
+  if (out.empty()) return merge_into("");
+  const os::Replacement replacement(out);
+  merge_into(replacement.draft());  // Closing it moves the log into the file.
+  if (std::filesystem::exists(replacement.draft() + "-wal", none) || !replacement.commit())
+    throw StoreWriteError(out + ": write failed");
+  return open_part(out);
 }
 
 }  // namespace seedbed

@@ -271,15 +271,15 @@ bool ResultStore::add(const RunRow& row) {
   }
   if (added) add_details(row);
   if (added) add_exercised(row.exercised);
+  if (!added && supersedes(row, find(row.job).value())) replace(row);
   return added;
 }
 
 void ResultStore::replace(const RunRow& row) {
-  SEEDBED_ASSERT(!header_.compares, "the figures of a comparison are never replaced");
   begin_writing();
-  for (const char* sql : {"DELETE FROM runs WHERE scenario = ? AND seed = ?",
-                          "DELETE FROM details WHERE scenario = ? AND seed = ?"}) {
-    Statement s(db_, sql);
+  for (const std::string_view table : {"runs", "details", "figures"}) {
+    if (table == "figures" && !header_.compares) continue;
+    Statement s(db_, fmt::format("DELETE FROM {} WHERE scenario = ? AND seed = ?", table).c_str());
     s.bind(1, header_.scenarios[row.job.scenario].name).bind(2, as_signed(row.job.seed)).run();
   }
   add(row);

@@ -52,7 +52,8 @@ class ResultStore {
   /// The sweep goes on to more seeds.
   void grow(SeedRange seeds);
 
-  /// False where the run is there already, which stays as it is. Lasts from the next commit on.
+  /// False where the run is there already. The row that `supersedes` the other one then stays.
+  /// Lasts from the next commit on.
   bool add(const RunRow& row);
   /// Corrects a run that is there already. Lasts from the next commit on.
   void replace(const RunRow& row);
@@ -100,8 +101,8 @@ class ResultStore {
 };
 
 /// Joins the databases of shards, or of any parts of one sweep, in a new one. A run that is in
-/// several must have the same digest in all. `out` must not exist. Throws StoreError, and then
-/// removes what it has created.
+/// several must have the same digest in all. `out` must not exist. It appears only once it is
+/// complete. Throws StoreError.
 ResultStore merge_results(const std::string& out, const std::vector<std::string>& inputs);
 
 }  // namespace seedbed

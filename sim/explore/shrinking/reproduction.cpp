@@ -35,7 +35,7 @@ std::vector<Trigger> triggers_of(const Scenario& s) {
   std::vector<Trigger> triggers;
   for (std::size_t i = 0; i < s.chaos.size(); ++i) {
     if (s.chaos[i].after.empty()) continue;
-    auto when = parse_formula(s.chaos[i].after, words_of_properties(*s.protocol));
+    auto when = parse_formula(s.chaos[i].after, words_of_properties(*s.protocol, s.groups));
     SEEDBED_ASSERT(when.value.has_value(), "a trigger that was read is invalid: {}", when.error);
     triggers.push_back({i, std::move(*when.value)});
   }

@@ -19,7 +19,9 @@ constexpr std::string_view kSharedState =
     "A process shares state with its copies, so each replay started from the first event, and "
     "fewer causes may have been tested.";
 
-std::uint64_t window_before(std::uint64_t last) { return last > kWindow ? last - kWindow : 1; }
+std::uint64_t window_before(std::uint64_t last, std::uint64_t size) {
+  return last > size ? last - size : 1;
+}
 
 /// Returns the number of events before this time.
 std::uint64_t events_before(const std::shared_ptr<const Scenario>& scenario, Time at) {
@@ -83,7 +85,7 @@ void confirm_causes(const Past& past, const Record& record, const Recurrence& re
 /// Tests faults first, because there are few, then the messages of the subjects' operations, and
 /// then the other messages, latest first, within the budget.
 Mattered find_out(const Past& past, const Record& record, const Focus& focus, Recurrence& recurs,
-                  std::uint64_t budget) {
+                  std::uint64_t budget, bool tests_messages) {
   Mattered mattered = nothing(record);
   mattered.tested = true;
   ButFor but_for(past, record, recurs);
@@ -93,6 +95,7 @@ Mattered find_out(const Past& past, const Record& record, const Focus& focus, Re
   }
   mattered.clocks = needs_clocks(record, mattered, recurs);
   confirm_causes(past, record, recurs, budget, mattered);
+  if (!tests_messages) return mattered;
   for (const bool of_subjects : {true, false}) {
     for (std::size_t m = record.messages().size(); m-- > 0 && is_left(budget);) {
       const Record::Message& message = record.messages()[m];
@@ -126,17 +129,9 @@ void explain(const Record& record, const Focus& focus, const Mattered& mattered,
   found.states = states_of(record, focus);
 }
 
-}  // namespace
-
-Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violation,
-        const WhyBudget& budget) {
-  if (Why own; budget.story + budget.no_return > 0 &&
-               detail::runtime_search(*scenario).explain(scenario, violation, std::nullopt, own)) {
-    return own;
-  }
-  Run whole(scenario);  // It owns the texts of the operations.
-  if (!violation.subjects.operations.empty() || is_liveness(*scenario, violation)) whole.to_end();
-  const std::vector<Operation> history = whole.world().history().operations();
+Why why_with(const std::shared_ptr<const Scenario>& scenario, const Violation& violation,
+             const std::vector<Operation>& history, const WhyBudget& budget) {
+  const std::uint64_t shortening = budget.is_brief && budget.story == 0 ? 30 : 1;
   std::vector<Operation> operations;
   std::uint64_t last = violation.event;
   for (const OperationId id : violation.subjects.operations) {
@@ -148,8 +143,8 @@ Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violat
   }
   Why found;
   const bool can_replay = !scenario->protocol->real_programs;
-  found.first_event = can_replay ? window_before(last) : 1;
-  if (found.first_event > 1 && !operations.empty()) {
+  found.first_event = can_replay ? window_before(last, kWindow / shortening) : 1;
+  if (found.first_event > 1 && !operations.empty() && shortening == 1) {
     const Time begin = std::ranges::min(operations, {}, &Operation::id).invoked_at;
     found.first_event = std::min(found.first_event, events_before(scenario, begin) + 1);
     last = std::min(last, found.first_event + kLongestWindow);
@@ -164,9 +159,10 @@ Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violat
   }
   Recurrence recurs(scenario, violation);
   const Past past(scenario, last);
-  explain(record, focus, find_out(past, record, focus, recurs, budget.story), history, budget,
-          found);
+  explain(record, focus, find_out(past, record, focus, recurs, budget.story, !budget.is_brief),
+          history, budget, found);
   if (!past.has_independent_copies()) found.summary.emplace_back(kSharedState);
+  if (budget.no_return == 0) return found;
   found.no_return = no_return(past, recurs, last, budget.no_return);
   if (const auto& decided = found.no_return.decided) {
     const std::uint64_t event = decided->event();
@@ -175,10 +171,31 @@ Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violat
   return found;
 }
 
+}  // namespace
+
+Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violation,
+        const WhyBudget& budget) {
+  if (Why own; budget.story + budget.no_return > 0 &&
+               detail::runtime_search(*scenario).explain(scenario, violation, std::nullopt, own)) {
+    return own;
+  }
+  Run whole(scenario);  // It owns the texts of the operations.
+  if (!violation.subjects.operations.empty() || is_liveness(*scenario, violation)) whole.to_end();
+  return why_with(scenario, violation, whole.world().history().operations(), budget);
+}
+
+Why why_briefly(const Run& finished, const Violation& violation) {
+  // Confirming one cause takes about ten replays, and all of them should go unnoticed.
+  constexpr std::uint64_t kUnnoticed = 300'000;
+  const bool replays = finished.world().events() <= kUnnoticed / 15;
+  return why_with(initial_scenario(finished), violation, finished.world().history().operations(),
+                  {.story = replays ? kUnnoticed : 0, .no_return = 0, .is_brief = true});
+}
+
 Why why(const std::shared_ptr<const Scenario>& scenario, std::uint64_t event,
         const WhyBudget& budget) {
   Why found;
-  found.first_event = window_before(event);
+  found.first_event = window_before(event, kWindow);
   const Record record(Run(scenario), found.first_event, event);
   const std::size_t handler = record.handler_of(event);
   if (handler == Record::kNone) {  // A fault, a disk event, or an undelivered message.

@@ -20,13 +20,16 @@
 
 namespace seedbed {
 
+class Run;
+
 /// The total cost allowed for replays, in events (Recurrence::spent). It is not a time limit, so
 /// that a seed gives the same answer on every machine.
 struct WhyBudget {
   std::uint64_t story = 600'000;
   std::uint64_t no_return = 1'800'000;
   std::size_t lines = 22;
-  bool is_brief = false;  // See `tell`.
+  /// It tests no message, and without replays it examines fewer events. See also `tell`.
+  bool is_brief = false;
 };
 
 /// Two concurrent activities, with their steps in the order in which those took effect.
@@ -56,6 +59,8 @@ struct Why {
 /// `scenario` is the one with which the failed run began: see `initial_scenario`.
 Why why(const std::shared_ptr<const Scenario>& scenario, const Violation& violation,
         const WhyBudget& budget = {});
+/// The same for the end of a model's run that is at hand, at about the cost of that run.
+Why why_briefly(const Run& finished, const Violation& violation);
 /// Explains the causes of one event of the run.
 Why why(const std::shared_ptr<const Scenario>& scenario, std::uint64_t event,
         const WhyBudget& budget = {});

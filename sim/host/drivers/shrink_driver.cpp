@@ -242,7 +242,7 @@ Shrunk shrink_failure(const Reproduction& start, const RunRow& failure, const Po
                       const ShrinkBudget& budget, Listener* listener, const shrinking::Fix& fix) {
   const Shrinker shrinker{start, failure, pool, budget, listener, fix};
   return scenario_of(start)->protocol->real_programs ? shrinker.in_few_runs()
-                                                          : shrinker.thoroughly();
+                                                     : shrinker.thoroughly();
 }
 
 }  // namespace seedbed::host

@@ -6,6 +6,7 @@
 #include <array>
 #include <bit>
 #include <fstream>
+#include <map>
 
 #include "sim/base/hash.h"
 #include "sim/base/os/platform.h"
@@ -170,13 +171,22 @@ Completed complete(ResultStore& store, Workers& workers, const SweepOptions& opt
     ++done;
     failures += is_failure(row.ending) && !store.header().scenarios[row.job.scenario].accepts(row);
   };
-  store.each(count);
+  // A search deals its experiments again, so it cannot repeat a run.
+  std::map<Job, RunRow> provisional;
+  std::vector<Job> finished;
+  store.each([&](const RunRow& row) {
+    if (is_provisional(row) && store.header().scenarios[row.job.scenario].journal.table.empty())
+      return void(provisional.emplace(row.job, row));
+    finished.push_back(row.job);
+    count(row);
+  });
+  std::sort(finished.begin(), finished.end());
   const std::uint64_t done_before = done;
   const std::uint64_t failures_before = failures;
 
   const SweepHeader& header = store.header();
   SweepPlan plan(header.seeds, header.shard, static_cast<std::uint32_t>(header.scenarios.size()),
-                 store.done());
+                 std::move(finished));
   const auto budget = duration_of(options.budget, "--budget");
   const bool bounded = header.seeds.last != kMostSeed;
   listener.begin(bounded ? std::optional(plan.total()) : std::nullopt, done, budget);
@@ -198,6 +208,7 @@ Completed complete(ResultStore& store, Workers& workers, const SweepOptions& opt
       },
       [&](RunRow row) {
         if (dealer != nullptr) dealer->collect(row);
+        if (provisional.erase(row.job) > 0) store.replace(row);
         committer.add(row);
         count(row);
       },
@@ -219,10 +230,12 @@ Completed complete(ResultStore& store, Workers& workers, const SweepOptions& opt
     slow->dealt = dealt(run.job);
     store.add_straggler(*slow);
   }
+  const std::uint64_t here = done - done_before;
+  for (const auto& [job, row] : provisional) count(row);
   if (dealer != nullptr) dealer->finish();
   committer.commit();
   listener.end();
-  return {plan.total(), done - done_before, std::chrono::duration<double>(elapsed()).count()};
+  return {plan.total(), here, std::chrono::duration<double>(elapsed()).count()};
 }
 
 }  // namespace seedbed::host

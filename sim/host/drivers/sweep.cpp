@@ -8,14 +8,14 @@
 #include <set>
 
 #include "sim/base/hash.h"
-#include "sim/explore/results/exercised.h"
 #include "sim/explore/requested_experiments.h"
+#include "sim/explore/results/exercised.h"
 #include "sim/explore/runtime_search.h"
 #include "sim/explore/tiny_worlds.h"
 #include "sim/host/drivers/boot_failure.h"
-#include "sim/host/drivers/tiny_runs.h"
 #include "sim/host/limits.h"
 #include "sim/host/named_files.h"
+#include "sim/host/tiny_runs.h"
 #include "sim/run/plugin.h"
 #include "sim/run/run.h"
 
@@ -144,7 +144,8 @@ class Loaded {
     const std::vector<std::string>& hand = place.experiments;
     const ScenarioOptions& options = sources_[job.scenario].options();
     const Scenario& scenario = *scenarios_[job.scenario];
-    if (swarm_ && !options.like && detail::allows_tiny_worlds(scenario, sources_[job.scenario].pinned())) {
+    if (swarm_ && !options.like &&
+        detail::allows_tiny_worlds(scenario, sources_[job.scenario].pinned())) {
       RunRow row = run_with_tiny_worlds(
           scenario, sources_[job.scenario].pinned(), job.seed, place,
           [&](std::uint64_t seed) { return run({seed, job.scenario}, place, {}); });

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <poll.h>
 #include <signal.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -15,6 +16,7 @@
 #include "sim/base/os/platform.h"
 #include "sim/base/os/shared_record.h"
 #include "sim/host/process_state.h"
+#include "sim/host/seed_list.h"
 #include "sim/host/worker.h"
 
 namespace seedbed::host {
@@ -38,10 +40,11 @@ struct Workers::Worker {
   std::string received;     // rows, the last of them in part
   Clock::time_point since;  // when it began what it is at
   std::uint64_t answered = 0;
+  SeedList seeds;                     // Those that it has answered.
   std::optional<RunRow> provisional;  // It belongs to the first job of `asked`.
   bool overdue = false;
   bool alone = false;              // has one job, for one of these reasons, and ends with it:
-  std::optional<RunRow> doubtful;  // another process had this
+  std::optional<Doubt> doubtful;   // another process had this
   std::optional<Death> repeats;    // another process ended so
 
   bool has_provisional_failure() const { return provisional && is_failure(provisional->ending); }
@@ -52,11 +55,10 @@ struct Workers::Worker {
   }
 };
 
-namespace {
-
 /// What becomes of a run that had one history after others in their process, and another one alone.
-RunRow compared(RunRow alone, const std::optional<RunRow>& after_others) {
-  if (!after_others) return alone;
+RunRow Workers::compared(RunRow alone, const std::optional<Doubt>& doubt) {
+  if (!doubt) return alone;
+  const RunRow* const after_others = &doubt->row;
   const bool same_end = alone.fingerprint == after_others->fingerprint;
   const bool same_digest =
       !alone.digest || !after_others->digest || alone.digest == after_others->digest;
@@ -66,15 +68,15 @@ RunRow compared(RunRow alone, const std::optional<RunRow>& after_others) {
   };
   alone.ending = Ending::kFail;
   alone.message = fmt::format(
-      "{} after other seeds in the same process, but {} alone: state leaks between runs, for "
-      "example through a static variable",
-      end_of(*after_others), same_end ? "has a different digest" : end_of(alone));
+      "{} after other seeds in the same process, but {} alone: {}", end_of(*after_others),
+      same_end ? "has a different digest" : end_of(alone),
+      doubt->has_filled_memory ? "a memory leak has filled the process"
+                               : "state leaks between runs, for example through a static variable");
+  alone.details.after = doubt->earlier_seeds;
   alone.check = kOutlivesCheck;
   alone.fingerprint = Violation{alone.check, {}, 0, {}, "", ""}.fingerprint();
   return alone;
 }
-
-}  // namespace
 
 Workers::Workers(unsigned count, WorkerLimits limits, RunOne run_one, bool doubts)
     : limits_(limits), run_one_(std::move(run_one)), doubts_(doubts) {
@@ -149,7 +151,7 @@ void Workers::feed(Worker& worker) {
   if (!doubtful_.empty()) {
     if (!worker.asked.empty()) return;  // soon
     end(worker);
-    const Job job = doubtful_.front().job;
+    const Job job = doubtful_.front().row.job;
     worker.doubtful = std::move(doubtful_.front());
     doubtful_.pop_front();
     return ask_alone(worker, job);
@@ -190,8 +192,10 @@ void Workers::answer(Worker& worker, RunRow row, const Found& found) {
   }
   const bool doubtful = doubts_ && !worker.alone && worker.answered > 1 &&
                         (is_failure(row.ending) || !std::exchange(has_doubted_a_pass_, true));
-  if (doubtful) return doubtful_.push_back(std::move(row));
-  found(compared(std::move(row), worker.doubtful));
+  const std::uint64_t seed = row.job.seed;
+  if (doubtful) doubtful_.push_back({std::move(row), worker.seeds.text()});
+  else found(compared(std::move(row), worker.doubtful));
+  worker.seeds.add(seed);
 }
 
 bool Workers::receive(Worker& worker, const Found& found) {
@@ -224,7 +228,8 @@ bool Workers::receive(Worker& worker, const Found& found) {
 
 void Workers::bury(Worker& dead, const Found& found) {
   int status = 0;
-  waitpid(dead.pid, &status, 0);
+  rusage usage{};
+  wait4(dead.pid, &status, 0, &usage);
   dead.close_ends();
   dead.pid = -1;
   Worker worker = std::exchange(dead, Worker{});
@@ -246,7 +251,10 @@ void Workers::bury(Worker& dead, const Found& found) {
       ask_alone(dead, job);
     }
   } else if (doubts_ && death.ending == Ending::kCrash) {
-    doubtful_.push_back(row_of(job, death));
+    // Code and reserves take much of the address space, which is what the limit counts.
+    const auto resident = static_cast<std::uint64_t>(usage.ru_maxrss) << 10;
+    const bool is_full = limits_.memory != 0 && resident > limits_.memory / 4;
+    doubtful_.push_back({row_of(job, death), worker.seeds.text(), is_full});
   } else {
     again_.push_back(job);  // what ran before in that process may have caused it
   }
@@ -283,7 +291,7 @@ std::vector<Workers::Unfinished> Workers::give_up(const Found& found) {
     } else if (busy && worker->repeats) {
       found(row_of(worker->asked.front(), *worker->repeats));
     } else if (busy && worker->doubtful) {
-      found(std::move(*worker->doubtful));
+      found(std::move(worker->doubtful->row));
     } else if (busy && worker->since < now) {
       const auto took = std::chrono::duration_cast<std::chrono::microseconds>(now - worker->since);
       unfinished.push_back({worker->asked.front(), took, worker->place->cpu_time()});
@@ -318,7 +326,7 @@ std::vector<Workers::Unfinished> Workers::run(const Next& next, const Found& fou
     stop_overdue();
   }
   std::vector<Unfinished> unfinished = give_up(found);
-  for (RunRow& row : std::exchange(doubtful_, {})) found(std::move(row));  // there was no time
+  for (Doubt& doubt : std::exchange(doubtful_, {})) found(std::move(doubt.row));  // out of time
   signal(SIGPIPE, before);
   return unfinished;
 }

@@ -57,6 +57,14 @@ class Workers {
 
  private:
   struct Worker;
+  /// A run that followed others in its process, and is compared with one that is alone.
+  struct Doubt {
+    RunRow row;
+    std::string earlier_seeds;
+    bool has_filled_memory = false;
+  };
+
+  static RunRow compared(RunRow alone, const std::optional<Doubt>& doubt);
 
   void start(Worker& worker);
   void end(Worker& worker);
@@ -77,7 +85,7 @@ class Workers {
   RunOne run_one_;
   bool doubts_;
   bool has_doubted_a_pass_ = false;
-  std::deque<RunRow> doubtful_;  // to be asked again
+  std::deque<Doubt> doubtful_;  // to be asked again
   const Next* next_ = nullptr;
   Dealt dealt_;
   std::deque<Job> again_;  // asked of a worker that died of another one

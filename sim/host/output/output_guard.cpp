@@ -11,6 +11,7 @@
 
 #include "sim/host/errors.h"
 #include "sim/host/format.h"
+#include "sim/host/result_descriptor.h"
 #include "sim/scenario/yaml/text_file.h"
 #include "sim/scenario/yaml/yaml_tree.h"
 
@@ -85,12 +86,15 @@ Destination OutputGuard::open(std::string_view option, const std::string& path, 
     claim.refuse("this output cannot share stdout with the result; expected a path");
   }
   if (!claim.is_folder() && kind != FileKind::kNew) {
+    const bool names_stdout =
+        path == "/dev/stdout" || path == "/dev/fd/1" || path == "/proc/self/fd/1";
+    if (names_stdout && kind != FileKind::kDatabase) return {"-", kind};
     std::error_code none;
     if (fs::is_character_file(path, none) || fs::is_fifo(path, none) || fs::is_socket(path, none)) {
       return output;
     }
     if (kind != FileKind::kDatabase && names_a_descriptor(path) &&
-        is_open_as(path, STDOUT_FILENO)) {
+        is_open_as(path, result_descriptor)) {
       output.path = "-";
       return output;
     }
@@ -133,7 +137,7 @@ void OutputGuard::refuse_if_in_use(const Claim& claim) const {
                              other.option.empty() ? "" : " (" + other.option + ")"));
   }
   if (claim.kind != FileKind::kExtended && !names_a_descriptor(claim.path) &&
-      (is_open_as(claim.place, STDOUT_FILENO) || is_open_as(claim.place, STDERR_FILENO))) {
+      (is_open_as(claim.place, result_descriptor) || is_open_as(claim.place, STDERR_FILENO))) {
     claim.refuse("stdout or stderr is redirected to the same file");
   }
 }
@@ -188,8 +192,8 @@ int OutputGuard::keep_on_bad_input(const std::function<int()>& run) const {
   std::vector<std::pair<fs::path, std::fstream>> copies;
   for (const Claim& claim : claims_) {
     std::error_code none;
-    const bool is_streamed = claim.kind == FileKind::kTrace || claim.kind == FileKind::kNodeLog;
-    if (!is_streamed || !fs::exists(claim.place, none) || fs::is_empty(claim.place, none)) continue;
+    const bool is_log = claim.kind == FileKind::kNodeLog;
+    if (!is_log || !fs::exists(claim.place, none) || fs::is_empty(claim.place, none)) continue;
     std::fstream copy = spare_copy_of(claim.place);
     if (copy.is_open()) copies.emplace_back(claim.place, std::move(copy));
   }

@@ -32,7 +32,7 @@ class OutputGuard {
   /// be opened before the files in it. `option` names the output in messages, and may be empty.
   Destination open(std::string_view option, const std::string& path, FileKind kind);
 
-  /// Returns the exit code of `run`, which empties traces and logs when it starts. If it then fails
+  /// Returns the exit code of `run`, which empties logs when it starts. If it then fails
   /// on invalid input, such as a program that is not installed, they get their contents back.
   int keep_on_bad_input(const std::function<int()>& run) const;
 

@@ -129,7 +129,8 @@ std::string command_of(const SweepReport& report, Job job) {
 }
 
 std::string command_of(const SweepReport& report, const RunRow& row) {
-  const ScenarioOptions options = options_of(report, row);
+  ScenarioOptions options = options_of(report, row);
+  options.after = row.details.after;
   return row.check == kOutlivesCheck ? verify_command(options, row.job.seed)
                                      : repeat_command(options, row.job.seed);
 }

@@ -51,7 +51,8 @@ verdict::Exemption exemption_of_losses(const Run& run, const std::vector<Operati
                                        AuditedWrites& audit) {
   if (audit.counts.lost == 0) return {};
   const faults::Tolerance tolerance = detail::tolerance_of(run);
-  const verdict::FaultHistory faults = detail::fault_history(run, tolerance);
+  const verdict::FaultHistory faults =
+      detail::fault_history(run, detail::disturbances_of(run), tolerance);
   verdict::Exemption weakest = exemption_from_durability(tolerance, faults, std::nullopt);
   for (const auto& [read, write, text] : audit.losses) {
     const Operation& lost = operations.at(write);

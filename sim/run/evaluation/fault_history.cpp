@@ -145,9 +145,9 @@ faults::Tolerance tolerance_of(const Scenario& scenario) {
   return tolerance;
 }
 
-FaultHistory fault_history(const Run& run, const faults::Tolerance& tolerance) {
+FaultHistory fault_history(const Run& run, const verdict::Disturbances& record,
+                           const faults::Tolerance& tolerance) {
   const World& world = run.world();
-  const verdict::Disturbances record = disturbances_of(run);
   FaultHistory history{.configurations = {known_members(run, record, tolerance)},
                        .lost_messages = world.messages().cut + world.messages().lost > 0,
                        .clock_skew = tolerance.most_clock_skew ? clock_skew(world) : Duration{},
@@ -155,7 +155,7 @@ FaultHistory fault_history(const Run& run, const faults::Tolerance& tolerance) {
   // Without a recovery time, the whole run is one episode.
   history.settles_in = tolerance.settles_in
                            ? *tolerance.settles_in
-                           : recovery_time(run).value_or(world.now() - Time{} + 1_ns);
+                           : recovery_time_with(run, record).value_or(world.now() - Time{} + 1_ns);
   for (const NodeId n : faults::server_range(world.initial_servers() + 1, world.servers())) {
     if (world.is_spare(n)) history.spares.insert(n);
   }

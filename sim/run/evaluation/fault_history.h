@@ -12,7 +12,10 @@ namespace seedbed::detail {
 /// A protocol that declares none needs a majority, or all but f if it tolerates f Byzantine nodes.
 faults::Tolerance tolerance_of(const Scenario& scenario);
 faults::Tolerance tolerance_of(const Run& run);
-verdict::FaultHistory fault_history(const Run& run, const faults::Tolerance& tolerance);
+verdict::FaultHistory fault_history(const Run& run, const verdict::Disturbances& record,
+                                    const faults::Tolerance& tolerance);
+/// The same as `recovery_time(run)`, for a caller that has the record.
+std::optional<Duration> recovery_time_with(const Run& run, const verdict::Disturbances& record);
 /// Returns why a failure of this check of liveness might be excused, with the keys that decide
 /// that. It is "" if the run is exempt for certain, or not at all.
 std::string possible_exemption(const Run& run, std::string_view check);

@@ -45,8 +45,8 @@ bool had_action(const Disturbances& record) {
 }
 
 /// Why the remaining servers are too few to promise a recovery. `victims` count as killed.
-verdict::Exemption too_many_lost(const Run& run, std::span<const NodeId> victims = {}) {
-  const Disturbances record = disturbances_of(run);
+verdict::Exemption too_many_lost(const Run& run, const Disturbances& record,
+                                 std::span<const NodeId> victims = {}) {
   const std::set<NodeId>& impaired = record.persistent.impaired;
   if (!record.persistent.why_not_served.empty()) return {record.persistent.why_not_served};
   const Scenario& scenario = run.scenario();
@@ -68,7 +68,7 @@ verdict::Exemption too_many_lost(const Run& run, std::span<const NodeId> victims
     return {"the protocol does not promise to recover once a server or its data is lost"};
   }
   const faults::Tolerance tolerance = detail::tolerance_of(run);
-  verdict::FaultHistory history = detail::fault_history(run, tolerance);
+  verdict::FaultHistory history = detail::fault_history(run, record, tolerance);
   for (const NodeId n : victims) {
     history.losses.push_back({history.now, n});
     history.stops.push_back({history.now, n});
@@ -80,15 +80,16 @@ bool needs_certain_exemption(const Scenario& scenario) {
   return scenario.promise.recovers && !detail::has_drawn_faults(scenario);
 }
 
-std::string accepted_exemption(const Run& run) {
-  const verdict::Exemption exemption = too_many_lost(run);
+std::string accepted_exemption(const Run& run, const Disturbances& record) {
+  const verdict::Exemption exemption = too_many_lost(run, record);
   return exemption.is_certain || !needs_certain_exemption(run.scenario()) ? exemption.why : "";
 }
 
 }  // namespace
 
 bool detail::must_recover_without(const Run& run, std::span<const NodeId> victims) {
-  return too_many_lost(run, victims).why.empty() && recovery_time(run);
+  const Disturbances record = disturbances_of(run);
+  return too_many_lost(run, record, victims).why.empty() && recovery_time_with(run, record);
 }
 
 std::string detail::possible_exemption(const Run& run, std::string_view check) {
@@ -96,9 +97,10 @@ std::string detail::possible_exemption(const Run& run, std::string_view check) {
   if (!needs_certain_exemption(scenario) || scenario.names(check) ||
       scenario.expects_violation_of(check))
     return "";
-  const verdict::Exemption exemption = too_many_lost(run);
+  const Disturbances record = disturbances_of(run);
+  const verdict::Exemption exemption = too_many_lost(run, record);
   if (exemption.is_certain) return "";
-  const std::size_t lost = lost_servers(run, disturbances_of(run)).against_promise();
+  const std::size_t lost = lost_servers(run, record).against_promise();
   return fmt::format("{}. If it must recover, {}; if not, set `promise: {{ recovery: none }}`",
                      exemption.why,
                      lost > 0 ? fmt::format("set `promise: {{ survives: {} }}`", lost)
@@ -119,9 +121,13 @@ NodeId stopped_essential_server(const Run& run) {
 }
 
 std::optional<Duration> recovery_time(const Run& run) {
+  const auto& promised = run.scenario().promise.recovery_time;
+  return promised ? promised : detail::recovery_time_with(run, disturbances_of(run));
+}
+
+std::optional<Duration> detail::recovery_time_with(const Run& run, const Disturbances& record) {
   const Scenario& scenario = run.scenario();
   if (scenario.promise.recovery_time) return scenario.promise.recovery_time;
-  const Disturbances record = disturbances_of(run);
   const WorldConfig world =
       run.world().calm_since() || has_calm_phase(run) ? calmed(scenario.world) : scenario.world;
   std::optional<Duration> bound = recovery_time(scenario, world, had_action(record));
@@ -186,13 +192,16 @@ Time end_of_injected_faults(const Run& run) {
 }
 
 std::string why_no_recovery(const Run& run) {
-  if (std::string why = accepted_exemption(run); !why.empty()) return why;
-  return recovery_time(run) ? "" : "the protocol guarantees no recovery time with these settings";
+  const Disturbances record = disturbances_of(run);
+  if (std::string why = accepted_exemption(run, record); !why.empty()) return why;
+  return detail::recovery_time_with(run, record)
+             ? ""
+             : "the protocol guarantees no recovery time with these settings";
 }
 
 std::optional<Duration> recovery_time_if_relieved(const Run& run) {
-  if (!accepted_exemption(run).empty()) return std::nullopt;
   const Disturbances record = disturbances_of(run);
+  if (!accepted_exemption(run, record).empty()) return std::nullopt;
   const auto bound =
       recovery_time(run.scenario(), relieved(calmed(run.scenario().world)), had_action(record));
   return bound ? std::optional(*bound + record.persistent.time_to_notice) : std::nullopt;

@@ -100,7 +100,7 @@ void verdict_fields(F& f, Draft& d) {
   Scenario& s = d.scenario;
   const Judged judged{s.protocol, d.workload ? d.workload->kind : nullptr, d.errors == nullptr};
   f("check", s, "checks to run, and custom properties (default: all applicable checks)",
-    CheckForm{judged});
+    CheckForm{judged, d.groups ? std::span(*d.groups) : std::span<NodeGroup>()});
   f("rules", s.rules,
     "whether to also check the protocol's internal rules, which finds bugs sooner but runs slower "
     "(default: false)");

@@ -24,6 +24,15 @@ Duration middle(Range<Duration> range) { return range.min + (range.max - range.m
 
 void check_open_loop(const Cursor& workload, const Scenario& s) {
   constexpr Uint128 kThousandthsOfNanoseconds = 1'000'000'000'000;
+  const Uint128 interval = kThousandthsOfNanoseconds * s.workload->clients /
+                           std::max<std::uint64_t>(*s.workload->rate_millihertz, 1);
+  const int spread = s.workload->arrivals == Arrivals::kUniform ? 2 : 1;
+  if (s.workload->rates.empty() &&
+      interval > static_cast<Uint128>(Latency::kLongest.count() / spread)) {
+    return workload.nearest("rate").error(
+        fmt::format("too low for {} clients, each of which may wait for at most {}",
+                    s.workload->clients, to_text(Latency::kLongest)));
+  }
   const Uint128 asked = Uint128{*s.workload->rate_millihertz} *
                         static_cast<std::uint64_t>((s.duration + s.calm).count()) /
                         kThousandthsOfNanoseconds;

@@ -407,8 +407,29 @@ class FormulaParser {
   int depth_ = 0;
 };
 
-void ask_a_process(const Protocol& protocol, const std::shared_ptr<const ProcessBase>& prototype,
-                   PropertyWords& words) {
+/// Returns the smallest cluster with the protocol's default parameters.
+Scenario smallest_cluster(const Protocol& protocol, std::span<const NodeGroup> groups) {
+  constexpr std::uint32_t kMostTried = 64;
+  Scenario s;
+  s.protocol = &protocol;
+  for (const Parameter& parameter : protocol.parameters) s.parameters.push_back(parameter.initial);
+  s.nodes = protocol.min_nodes;
+  for (std::uint32_t n = s.nodes; protocol.validate != nullptr && n <= kMostTried; ++n) {
+    if (!protocol.validate(s.parameters, n).empty()) continue;
+    s.nodes = n;
+    break;
+  }
+  std::uint64_t sum = 0;
+  for (const NodeGroup& group : groups) sum += group.count;
+  if (protocol.use_groups == nullptr || sum < protocol.min_nodes || sum > kMostTried * kMostTried)
+    return s;
+  s.groups.assign(groups.begin(), groups.end());
+  s.nodes = static_cast<std::uint32_t>(sum);
+  return s;
+}
+
+void ask_a_process(const Scenario& cluster, std::size_t node_class, PropertyWords& words) {
+  const auto prototype = std::move(cluster.protocol->make_each(cluster.parameters).at(node_class));
   for (std::size_t i = 0; !prototype->handled(i).empty(); ++i) {
     if (std::ranges::count(words.messages, prototype->handled(i)) > 0) continue;
     words.messages.push_back(prototype->handled(i));
@@ -416,7 +437,7 @@ void ask_a_process(const Protocol& protocol, const std::shared_ptr<const Process
   FieldNames names(words.fields);
   const std::size_t known = words.fields.size();
   try {
-    detail::runtime_keys(protocol).list_fields(protocol, prototype, names);
+    detail::runtime_keys(*cluster.protocol).list_fields(cluster, node_class, names);
   } catch (const AssertionFailed&) {
     words.fields.resize(known);  // it cannot stand on its own, and tells of nothing
   }
@@ -424,16 +445,13 @@ void ask_a_process(const Protocol& protocol, const std::shared_ptr<const Process
 
 }  // namespace
 
-PropertyWords words_of_properties(const Protocol& protocol) {
+PropertyWords words_of_properties(const Protocol& protocol, std::span<const NodeGroup> groups) {
   PropertyWords words;
   words.protocol = protocol.name;
   detail::runtime_keys(protocol).add_words(words);
   words.fields = {{"role", FieldValue::Kind::kWord}, {"epoch", FieldValue::Kind::kNumber}};
-  std::vector<Value> defaults;
-  for (const Parameter& parameter : protocol.parameters) defaults.push_back(parameter.initial);
-  for (auto& process : protocol.make_each(defaults)) {
-    ask_a_process(protocol, std::move(process), words);
-  }
+  const Scenario cluster = smallest_cluster(protocol, groups);
+  for (std::size_t i = 0; i <= protocol.node_classes.size(); ++i) ask_a_process(cluster, i, words);
   const auto add = [](std::vector<std::string_view>& to, std::span<const std::string_view> more) {
     for (const std::string_view word : more) {
       if (std::find(to.begin(), to.end(), word) == to.end()) to.push_back(word);

@@ -18,6 +18,7 @@
 #include "sim/base/fields.h"
 #include "sim/check/temporal/formula.h"
 #include "sim/protocol/protocol.h"
+#include "sim/run/scenario.h"
 #include "sim/scenario/yaml/units.h"
 
 namespace seedbed {
@@ -36,7 +37,8 @@ struct PropertyWords {
   std::vector<std::string_view> functions;  // of the workload
   bool has_logs = false, has_points = false;
 };
-PropertyWords words_of_properties(const Protocol& protocol);
+/// A protocol that uses its groups is deployed with these, if there are any.
+PropertyWords words_of_properties(const Protocol& protocol, std::span<const NodeGroup> groups = {});
 
 Parsed<temporal::Formula> parse_formula(std::string_view text, const PropertyWords& words);
 

@@ -239,7 +239,7 @@ void PureForm::read(const Cursor& at, Latency& out) const {
   if (at.node().is_map()) return read_law(at, out);
   if (!at.scalar(kLatencyWanted)) return;
   Range<Duration> range;
-  RangeForm{}.read(at, range);
+  RangeForm{{}, Latency::kLongest}.read(at, range);
   if (!at.errors().clean(at.path())) return;
   out = range.min == range.max ? Latency::constant(range.min) : Latency::uniform(range);
 }

@@ -12,12 +12,12 @@ using temporal::Operator;
 using temporal::Property;
 
 struct FormulaForm {
-  const Protocol* protocol;
+  const PropertyForm& of;
 
   void read(const Cursor& at, Formula& out) const {
     const auto text = at.scalar("a condition, such as count(role == leader) <= 1");
-    if (!text || protocol == nullptr) return;
-    auto parsed = parse_formula(*text, words_of_properties(*protocol));
+    if (!text || of.protocol == nullptr) return;
+    auto parsed = parse_formula(*text, words_of_properties(*of.protocol, of.groups));
     if (!parsed.value) return at.error(std::move(parsed.error));
     out = std::move(*parsed.value);
   }
@@ -32,16 +32,15 @@ struct FormulaForm {
 
 /// `eventually:` and `leads_to:`.
 struct WindowForm {
-  const Protocol* protocol;
+  const PropertyForm& of;
   bool leads;
 
   template <class F>
   void keys(F& f, Property& out) const {
     if (leads) {
-      f("from", out.from, "trigger condition", FormulaForm{protocol}, Need::kRequired);
+      f("from", out.from, "trigger condition", FormulaForm{of}, Need::kRequired);
     }
-    f("to", out.what, "condition that must hold by the deadline", FormulaForm{protocol},
-      Need::kRequired);
+    f("to", out.what, "condition that must hold by the deadline", FormulaForm{of}, Need::kRequired);
     f("within", out.within,
       leads ? "deadline, measured from the trigger"
             : "deadline, measured from the start of the run",
@@ -71,17 +70,16 @@ struct WindowForm {
 constexpr std::string_view kOperators[] = {"always", "sometimes", "eventually", "leads_to"};
 
 template <class F>
-void property_keys(F& f, Property& p, const Protocol* protocol) {
+void property_keys(F& f, Property& p, const PropertyForm& of) {
   f("name", p.name, "name of the property, for use in `expect`",
     NameForm{"-_", true, false, "a property name"}, Need::kRequired);
-  f("always", p.what, "condition that must hold after every event", FormulaForm{protocol});
-  f("sometimes", p.what, "condition that must hold after at least one event",
-    FormulaForm{protocol});
+  f("always", p.what, "condition that must hold after every event", FormulaForm{of});
+  f("sometimes", p.what, "condition that must hold after at least one event", FormulaForm{of});
   f("eventually", p, "condition that must hold within a given time from the start of the run",
-    WindowForm{protocol, false});
+    WindowForm{of, false});
   f("leads_to", p,
     "condition that must hold within a given time whenever a trigger condition holds",
-    WindowForm{protocol, true});
+    WindowForm{of, true});
 }
 
 }  // namespace
@@ -89,7 +87,7 @@ void property_keys(F& f, Property& p, const Protocol* protocol) {
 void PropertyForm::read(const Cursor& at, Property& out) const {
   if (!at.expect_map("a property")) return;
   Reader reader(at);
-  property_keys(reader, out, protocol);
+  property_keys(reader, out, *this);
   reader.finish();
   if (!at.errors().clean(at.path())) return;
   if (!expect_one_key(at, "operators", {std::begin(kOperators), std::end(kOperators)})) return;
@@ -101,7 +99,7 @@ void PropertyForm::read(const Cursor& at, Property& out) const {
 Shape PropertyForm::shape() const {
   Property scratch;
   ShapeWriter writer;
-  property_keys(writer, scratch, protocol);
+  property_keys(writer, scratch, *this);
   Shape s;
   s.kind = Shape::Kind::kMap;
   s.fields = writer.take();

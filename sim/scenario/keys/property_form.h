@@ -7,7 +7,7 @@
 #pragma once
 
 #include "sim/check/temporal/property.h"
-#include "sim/protocol/protocol.h"
+#include "sim/run/scenario.h"
 #include "sim/scenario/forms/cursor.h"
 #include "sim/scenario/forms/shape.h"
 
@@ -15,6 +15,7 @@ namespace seedbed {
 
 struct PropertyForm {
   const Protocol* protocol;
+  std::span<const NodeGroup> groups = {};
   void read(const Cursor& at, temporal::Property& out) const;
   Shape shape() const;
 };

@@ -82,6 +82,7 @@ bool may_name_own_test(const Judged& judged, std::string_view name);
 /// scenario's own, which leave it to the names beside them whether only those are asked.
 struct CheckForm {
   Judged judged;
+  std::span<const NodeGroup> groups = {};
   void read(const Cursor& at, Scenario& out) const;
   Shape shape() const;
 };

@@ -331,7 +331,7 @@ void read_triggers(const Cursor& root, Scenario& s) {
   std::optional<PropertyWords> words;
   const auto read = [&](std::size_t entry, const std::string& condition, bool ends) {
     if (condition.empty()) return;
-    if (!words) words = words_of_properties(*s.protocol);
+    if (!words) words = words_of_properties(*s.protocol, s.groups);
     auto parsed = parse_formula(condition, *words);
     if (parsed.value) return s.triggers.push_back({entry, std::move(*parsed.value), ends});
     const Cursor at = root.nearest("chaos").item(entry);

@@ -1,6 +1,7 @@
 #include "sim/scenario/keys/runtime_keys.h"
 
 #include "sim/chaos/common_fields.h"
+#include "sim/run/nodes.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/workload/workload.h"
 
@@ -18,13 +19,25 @@ std::span<const std::string_view> RuntimeKeys::replies_of(const Workload& worklo
   return workload.replies;
 }
 
-void RuntimeKeys::list_fields(const Protocol& protocol,
-                              const std::shared_ptr<const ProcessBase>& prototype,
+void RuntimeKeys::list_fields(const Scenario& scenario, std::size_t node_class,
                               FieldSink& sink) const {
-  World world({}, protocol.min_nodes);
-  for (std::uint32_t i = 0; i < protocol.min_nodes; ++i) world.add_node({prototype});
-  while (world.process({1}) == nullptr && world.step()) continue;
-  if (const ProcessBase* process = world.process({1})) {
+  const Protocol& protocol = *scenario.protocol;
+  const std::vector<std::uint32_t> groups = scenario.group_sizes();
+  const Deployment deployment = deployment_of(scenario, groups);
+  std::vector<std::shared_ptr<const ProcessBase>> prototypes;
+  for (auto& process : protocol.make_each(scenario.parameters))
+    prototypes.push_back(deployed(std::move(process), protocol, deployment));
+  // A process that is told its place may not be able to run in another.
+  const bool is_placed = protocol.deploy != nullptr || protocol.use_groups != nullptr;
+  World world({}, scenario.nodes);
+  NodeId first;
+  for (NodeId n{1}; n.value <= scenario.nodes; ++n.value) {
+    const std::size_t own = is_placed ? protocol.class_of(n, deployment) : node_class;
+    world.add_node({prototypes.at(own)});
+    if (!first && own == node_class) first = n;
+  }
+  while (first && world.process(first) == nullptr && world.step()) continue;
+  if (const ProcessBase* process = first ? world.process(first) : nullptr) {
     process->fields(sink);
     process->measured_fields(world, sink);
   }

@@ -45,8 +45,7 @@ class RuntimeKeys {
   /// The names of the responses that a property may mention.
   virtual std::span<const std::string_view> replies_of(const Workload& workload) const;
   /// Shows the fields that a server has just after its boot: before that it may not be able to.
-  virtual void list_fields(const Protocol&, const std::shared_ptr<const ProcessBase>& prototype,
-                           FieldSink&) const;
+  virtual void list_fields(const Scenario&, std::size_t node_class, FieldSink&) const;
   /// Whether `expect` may name a check that is known only once the user's tests run.
   virtual bool may_name_test(const Workload*, std::string_view /*name*/,
                              const std::vector<std::string_view>& /*known*/) const {

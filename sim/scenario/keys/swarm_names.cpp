@@ -112,7 +112,7 @@ void check_item_faults(const Cursor& at, const Draft& draft, MessageResolver& re
     const Cursor entry = at.item(i);
     for (const std::string_view key : {"after", "ends_after"}) {
       if (entry.node().find(key) == nullptr) continue;
-      if (!words) words = words_of_properties(*draft.scenario.protocol);
+      if (!words) words = words_of_properties(*draft.scenario.protocol, draft.scenario.groups);
       const Cursor condition = entry.nearest(key);
       auto parsed = parse_formula(condition.node().text, *words);
       if (parsed.value) {

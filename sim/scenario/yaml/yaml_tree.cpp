@@ -45,8 +45,9 @@ Size measure(const YamlNode& node) {
   return size;
 }
 
-/// Whether the '[' or '{' at `at` has its counterpart.
-bool is_closed(std::string_view text, std::size_t at) {
+/// Follows the brackets from the '[' or '{' at `at`, and returns the place of its counterpart or of
+/// the first one that is nested more than `most` levels deep. It is npos if there is neither.
+std::size_t end_of_brackets(std::string_view text, std::size_t at, std::size_t most) {
   std::size_t depth = 0;
   char before = ' ';
   for (std::size_t i = at; i < text.size(); before = text[i], ++i) {
@@ -57,13 +58,26 @@ bool is_closed(std::string_view text, std::size_t at) {
       i = std::min(end_of_quote(text, i), text.size() - 1);
     } else if (c == '#' && (before == ' ' || before == '\n')) {
       i = std::min(text.find('\n', i), text.size() - 1);
-    } else if (c == '[' || c == '{') {
-      ++depth;
-    } else if ((c == ']' || c == '}') && --depth == 0) {
-      return true;
+    } else if (c == '[' || c == '{' ? ++depth > most : (c == ']' || c == '}') && --depth == 0) {
+      return i;
     }
   }
-  return false;
+  return text.npos;
+}
+
+bool is_closed(std::string_view text, std::size_t at) {
+  return end_of_brackets(text, at, text.size()) != text.npos;
+}
+
+/// yaml-cpp reads all that is in brackets before it reports any of it, and keeps 60 bytes for each
+/// open one. Returns where the brackets are far too deep even for a script in a string, or npos.
+std::size_t place_of_abyss(std::string_view text) {
+  constexpr std::size_t kFarTooDeep = 10'000;
+  for (std::size_t at = 0; (at = text.find_first_of("[{", at)) != text.npos; ++at) {
+    at = end_of_brackets(text, at, kFarTooDeep);
+    if (at == text.npos || text[at] == '[' || text[at] == '{') return at;
+  }
+  return text.npos;
 }
 
 /// yaml-cpp's events in, one tree out.
@@ -357,6 +371,12 @@ static std::optional<YamlNode> parse_tree(std::string_view text, int source,
   decoded.text = with_joined_escapes(std::move(decoded.text));
   text = decoded.text;
   if (!guard_text(text, source, path, errors)) return std::nullopt;
+  if (const std::size_t at = place_of_abyss(text); at != text.npos) {
+    const auto line = static_cast<int>(std::ranges::count(text.substr(0, at), '\n'));
+    errors.add({line + 1, 1, source}, path,
+               fmt::format("nested more than {} levels deep", kMostDepth));
+    return std::nullopt;
+  }
   TreeBuilder builder(text, source, path, errors, has_tags);
   try {
     std::istringstream stream(decoded.text);

@@ -25,6 +25,7 @@
 #include "sim/scenario/keys/protocol_forms.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/summaries/bench_text.h"
 
 namespace seedbed::cli {
@@ -240,10 +241,10 @@ int run_trials_and_report(const BenchOptions& options, const BenchFiles& files,
   if (options.measures.empty()) drop_empty_measures(rows);
   find_differences(rows, error_rate);
   if (options.json) {
-    fmt::print("{}\n", bench_json(rows));
+    fmt::print(result_stream(), "{}\n", bench_json(rows));
   } else {
-    print_wrapped(stdout,
-                  bench_text(rows, screen_width(stdout),
+    print_wrapped(result_stream(),
+                  bench_text(rows, screen_width(result_stream()),
                              {options.verbose, !options.measures.empty(), options.until_decided}));
   }
   if (files.csv) files.csv.write(bench_csv(rows));

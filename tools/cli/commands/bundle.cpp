@@ -18,6 +18,7 @@
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/syscall_logs.h"
 
 namespace seedbed::cli {
@@ -101,8 +102,8 @@ class Bundler {
                                              table_of_programs(used.programs) +
                                              list_of_libraries(used.libraries))));
     print_wrapped(stderr, note_on_credentials());
-    fmt::print("{}: {} fails in {}, with {}\nreplay: cd {} && seedbed run {}\n", options_.out,
-               violation.check, scenario, count_of(used.scripts.size(), "file"),
+    fmt::print(result_stream(), "{}: {} fails in {}, with {}\nreplay: cd {} && seedbed run {}\n",
+               options_.out, violation.check, scenario, count_of(used.scripts.size(), "file"),
                shell_quoted(options_.out), shell_quoted(scenario));
   }
 

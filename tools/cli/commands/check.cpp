@@ -18,6 +18,7 @@
 #include "sim/report/analysis/check_page.h"
 #include "sim/scenario/yaml/units.h"
 #include "tools/cli/common/command.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
@@ -152,22 +153,25 @@ void print(const CheckReport& report, const HistoryCheck& check, std::string_vie
            double wall_s) {
   // A check that was abandoned has no count.
   const bool is_counted = report.operations > 0 || !report.message.contains("--budget");
-  fmt::print("{}  {}{}: {}{}\n", styled(report.verdict, fmt::format("{}", name_of(report.verdict))),
-             check.name, report.level.empty() ? "" : " " + report.level,
+  fmt::print(result_stream(), "{}  {}{}: {}{}\n",
+             styled(report.verdict, fmt::format("{}", name_of(report.verdict))), check.name,
+             report.level.empty() ? "" : " " + report.level,
              is_counted ? count_of(report.operations, "operation") + ", " : "",
              brief(Duration(static_cast<std::int64_t>(wall_s * 1e9))));
-  if (!report.message.empty()) fmt::print("  {}\n", report.message);
+  if (!report.message.empty()) fmt::print(result_stream(), "  {}\n", report.message);
   for (const Anomaly& a : report.anomalies) {
     if (a.message == report.message) continue;
-    fmt::print("  {} ({}): {}\n", styled(Style::kBold, a.name), grouped(a.count), a.message);
+    fmt::print(result_stream(), "  {} ({}): {}\n", styled(Style::kBold, a.name), grouped(a.count),
+               a.message);
   }
-  if (!report.witness.empty()) fmt::print("\n");
+  if (!report.witness.empty()) fmt::print(result_stream(), "\n");
   for (const WitnessOp& op : report.witness) {
     const history::Place place = history::place_of(text, op.offset);
-    fmt::print("  line {}: {} ({})\n", place.line, op.text, op.role);
+    fmt::print(result_stream(), "  line {}: {} ({})\n", place.line, op.text, op.role);
   }
-  if (!report.picture.empty()) fmt::print("\n{}\n", report.picture);
-  for (const auto& [name, note] : report.notes) fmt::print("  {}: {}\n", name, note);
+  if (!report.picture.empty()) fmt::print(result_stream(), "\n{}\n", report.picture);
+  for (const auto& [name, note] : report.notes)
+    fmt::print(result_stream(), "  {}: {}\n", name, note);
 }
 
 CheckOptions check_options(const CheckHistoryOptions& options, const ModelChoice& choice) {
@@ -245,7 +249,7 @@ static int check(const CheckHistoryOptions& options) {
                            json_of(report, check, file.text(), wall.count())}));
   }
   if (options.json) {
-    fmt::print("{}\n", json_of(report, check, file.text(), wall.count()));
+    fmt::print(result_stream(), "{}\n", json_of(report, check, file.text(), wall.count()));
   } else {
     print(report, check, file.text(), wall.count());
   }

@@ -19,6 +19,7 @@
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/secret_files.h"
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli {
 
@@ -141,7 +142,7 @@ void print_crashes(const CrashesOptions& options, const crashes::CrashOptions& s
   if (!result.failures.empty())
     text += options.out.empty() ? "to save the damaged files, add -o DIR\n"
                                 : fmt::format("the damaged files are in {}\n", shown(options.out));
-  print_wrapped(stdout, text);
+  print_wrapped(result_stream(), text);
 }
 
 int crashes_command(const CrashesOptions& options) {
@@ -162,7 +163,8 @@ int crashes_command(const CrashesOptions& options) {
   }
   if (junit) junit.write(crashes::crashes_junit(search, result));
   if (report) report.write(crashes::crashes_page(search, result));
-  if (options.results.json) fmt::print("{}", crashes::crashes_json(search, result));
+  if (options.results.json)
+    fmt::print(result_stream(), "{}", crashes::crashes_json(search, result));
   else print_crashes(options, search, result);
   if (result.verdict == Verdict::kFail) return kNotAsExpected;
   if (interrupted()) return kInterrupted;

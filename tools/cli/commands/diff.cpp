@@ -10,6 +10,7 @@
 #include "sim/base/text_encoding.h"
 #include "sim/host/diff/run_trace.h"
 #include "tools/cli/common/command.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/summaries/parting_text.h"
 
 namespace seedbed::cli {
@@ -62,8 +63,10 @@ Side open_side(const std::string& text, const ScenarioOptions& changes) {
     ScenarioOptions without_plugins = side.run->options;  // which are loaded
     without_plugins.plugins.clear();
     load(without_plugins);  // errors here, not in the other process
-    auto trace = std::make_shared<RunTrace>(side.run->options, side.run->seed);
-    side.lines = [trace](std::string& line) { return trace->next(line); };
+    side.lines = [run = *side.run, trace = std::shared_ptr<RunTrace>()](std::string& line) mutable {
+      if (!trace) trace = std::make_shared<RunTrace>(run.options, run.seed);
+      return trace->next(line);
+    };
     return side;
   }
   auto file = std::make_shared<std::ifstream>(text, std::ios::binary);
@@ -95,13 +98,15 @@ std::string diff_json(const std::optional<Parting>& parting, const Side& left, c
 
 static int diff(const DiffOptions& options) {
   load_plugins(options.scenario.plugins);
-  const Side left = open_side(options.left, options.scenario);
-  const Side right = open_side(options.right, options.scenario);
-  const std::optional<Parting> parting = find_parting(left.lines, right.lines);
+  Side left = open_side(options.left, options.scenario);
+  Side right = open_side(options.right, options.scenario);
+  const std::optional<Parting> parting = left.run && right.run
+                                             ? find_parting(*left.run, *right.run)
+                                             : find_parting(left.lines, right.lines);
   if (options.json) {
-    fmt::print("{}\n", diff_json(parting, left, right));
+    fmt::print(result_stream(), "{}\n", diff_json(parting, left, right));
   } else if (!parting) {
-    fmt::print("the runs are identical\n");
+    fmt::print(result_stream(), "the runs are identical\n");
   } else {
     print_parting(*parting);
     if (left.run && right.run) print_states(*parting, *left.run, *right.run);

@@ -19,6 +19,7 @@
 #include "sim/scenario/yaml/yaml_line.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli {
 
@@ -60,7 +61,7 @@ class SearchProgress {
   SearchProgress(const SearchProgress&) = delete;
   SearchProgress& operator=(const SearchProgress&) = delete;
   ~SearchProgress() {
-    if (is_terminal_ && shown_ != start_) fmt::print(stderr, "\r\x1b[K");
+    if (is_terminal_ && shown_ != start_) print_diagnostic("\r\x1b[K");
   }
 
   /// Returns whether the search may continue.
@@ -72,7 +73,7 @@ class SearchProgress {
           fmt::format("depth {}: {} states, {} to expand, {} MiB, {}", p.depth, grouped(p.states),
                       grouped(p.unexpanded), grouped((p.visited_bytes + p.frontier_bytes) >> 20),
                       rough_time(std::chrono::duration<double>(now - start_).count()));
-      fmt::print(stderr, "{}", is_terminal_ ? "\r" + line + "\x1b[K" : line + "\n");
+      print_diagnostic("{}", is_terminal_ ? "\r" + line + "\x1b[K" : line + "\n");
     }
     return !interrupted() && (!budget_ || now - start_ < *budget_);
   }
@@ -113,13 +114,14 @@ void print_exhaust_text(const ExhaustResult& result, const ExhaustOptions& optio
                                    ? "interrupted before the search was complete"
                                    : exhaust_headline(result);
   print_wrapped(
-      stdout,
+      result_stream(),
       fmt::format("{}  {}: {}\n", styled(result.verdict, kWords[static_cast<int>(result.verdict)]),
                   shown(result.scenario->name), headline));
-  fmt::print("{}", exhaust_details(result));
+  fmt::print(result_stream(), "{}", exhaust_details(result));
   if (!result.violation) return;
-  if (options.out.empty()) return fmt::print("\nto save the schedule as a scenario, add -o FILE\n");
-  fmt::print("\nrun:    {0} run {1}\nwhy:    {0} why {1}\n", program_called(),
+  if (options.out.empty())
+    return fmt::print(result_stream(), "\nto save the schedule as a scenario, add -o FILE\n");
+  fmt::print(result_stream(), "\nrun:    {0} run {1}\nwhy:    {0} why {1}\n", program_called(),
              shell_quoted(options.out));
 }
 
@@ -136,11 +138,12 @@ static int explore(const ExhaustOptions& options, const ScenarioSource& source) 
     if (out) out.write(extras.document);
   }
   if (options.json) {
-    fmt::print("{}", exhaust_json(result, extras));
+    fmt::print(result_stream(), "{}", exhaust_json(result, extras));
   } else {
     print_exhaust_text(result, options);
     if (result.verdict == Verdict::kPass && !result.as_expected) {
-      fmt::print("\nthe scenario expects a violation of {}\n", scenario->first_expected());
+      fmt::print(result_stream(), "\nthe scenario expects a violation of {}\n",
+                 scenario->first_expected());
     }
   }
   if (result.verdict == Verdict::kUnknown) return interrupted() ? kInterrupted : kUndecided;
@@ -166,10 +169,10 @@ static int exhaust_command(const ExhaustOptions& options) {
   if (options.json) {
     const nlohmann::ordered_json json{
         {"verdict", "fail"}, {"as_expected", false}, {name_of(outcome.death.ending), message}};
-    fmt::print("{}\n", json.dump(2));
+    fmt::print(result_stream(), "{}\n", json.dump(2));
   } else {
-    print_wrapped(stdout, fmt::format("{}  {}: {}\n", styled(Verdict::kFail, "FAIL"),
-                                      name_of(outcome.death.ending), message));
+    print_wrapped(result_stream(), fmt::format("{}  {}: {}\n", styled(Verdict::kFail, "FAIL"),
+                                               name_of(outcome.death.ending), message));
   }
   return kNotAsExpected;
 }

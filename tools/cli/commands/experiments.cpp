@@ -9,6 +9,7 @@
 #include "sim/report/sweep/experiment_report.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli {
 
@@ -78,8 +79,9 @@ int list_experiments(const ExperimentsOptions& options) {
   }
   if (text.empty())
     throw BadInput(file + ": there are no experiments; only a swarm of real servers has some");
-  fmt::print("{}", options.json ? experiments_json(summary) + '\n'
-                                : wrapped(shown(text), screen_width(stdout)));
+  fmt::print(result_stream(), "{}",
+             options.json ? experiments_json(summary) + '\n'
+                          : wrapped(shown(text), screen_width(result_stream())));
   return kAsExpected;
 }
 

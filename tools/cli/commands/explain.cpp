@@ -23,6 +23,7 @@
 #include "tools/cli/help/rules.h"
 #include "tools/cli/help/topics.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
@@ -305,7 +306,7 @@ static int explain(const ExplainOptions& options) {
   load_plugins(options.plugins);
   const std::string& name = options.name;
   if (name.ends_with(".yaml") || name.ends_with(".yml")) {
-    print_wrapped(stdout, explain_network(*load({name, {}, {}, "", {}})));
+    print_wrapped(result_stream(), explain_network(*load({name, {}, {}, "", {}})));
     return kAsExpected;
   }
   std::vector<std::string> texts;
@@ -336,7 +337,7 @@ static int explain(const ExplainOptions& options) {
                  fmt::format("{}: {}\n", styled(Style::kBold, term.name), term.definition));
   }
   if (texts.empty()) complain(options);
-  print_wrapped(stdout, fmt::format("{}", fmt::join(texts, "\n")));
+  print_wrapped(result_stream(), fmt::format("{}", fmt::join(texts, "\n")));
   return kAsExpected;
 }
 

@@ -11,6 +11,7 @@
 #include "tools/cli/common/command.h"
 #include "tools/cli/help/catalogue.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
@@ -49,8 +50,10 @@ void keep_group(const ListOptions& options, std::vector<NamedThing>& things) {
 void print_folders(const std::vector<NamedThing>& scenarios) {
   std::map<std::string, std::size_t> counts;
   for (const NamedThing& scenario : scenarios) ++counts[group_of(scenario)];
-  for (const auto& [folder, count] : counts) fmt::print("{:5}  {}\n", count, shown(folder));
-  fmt::print("`seedbed list scenarios FOLDER` describes the scenarios of one folder.\n");
+  for (const auto& [folder, count] : counts)
+    fmt::print(result_stream(), "{:5}  {}\n", count, shown(folder));
+  fmt::print(result_stream(),
+             "`seedbed list scenarios FOLDER` describes the scenarios of one folder.\n");
 }
 
 }  // namespace
@@ -72,11 +75,11 @@ static int list(const ListOptions& options) {
       if (!t.shows.empty()) item["shows"] = t.shows;
       array.push_back(std::move(item));
     }
-    fmt::print("{}\n", array.dump(2));
+    fmt::print(result_stream(), "{}\n", array.dump(2));
     return kAsExpected;
   }
   // Scripts rely on the complete list.
-  if (options.what == "scenarios" && options.of.empty() && screen_width(stdout) > 0) {
+  if (options.what == "scenarios" && options.of.empty() && screen_width(result_stream()) > 0) {
     print_folders(things);
     return kAsExpected;
   }
@@ -88,7 +91,7 @@ static int list(const ListOptions& options) {
                         t.about,
                         t.also.empty() ? "" : fmt::format(" Also: {}.", fmt::join(t.also, ", ")));
   }
-  print_wrapped(stdout, text);
+  print_wrapped(result_stream(), text);
   return kAsExpected;
 }
 

@@ -16,6 +16,7 @@
 #include "tools/cli/commands/new_requests.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
@@ -94,7 +95,7 @@ static int new_node(const NewNodeOptions& options) {
       "  {0} run {1} --seed N --trace -\n\n"
       "The comment at the top of node.yaml describes the fix.\n",
       program, scenario);
-  print_wrapped(stdout, text);
+  print_wrapped(result_stream(), text);
   return kAsExpected;
 }
 
@@ -118,7 +119,7 @@ static int copy_server(const fs::path& folder, const std::vector<NewFile>& files
                         command("sweep", kUnsafeScenario));
   }
   text += "\nTo test your own server, start it in start.sh and call it in adapter.py.\n";
-  print_wrapped(stdout, text);
+  print_wrapped(result_stream(), text);
   return kAsExpected;
 }
 
@@ -157,7 +158,7 @@ static int new_app_from(const fs::path& file, const NewServerOptions& given) {
   std::string notes = fill_in_services(file, folder, files, needs);
   if (needs.ports.empty())
     notes += "  No service declares a port. List them in tests/helper_ports.py.\n";
-  print_wrapped(stdout,
+  print_wrapped(result_stream(),
                 write_with_jobs(folder, with_pytest_files(files), given.archive, needs) +
                     (notes.empty() ? "" : "\nNotes:\n" + notes) +
                     fmt::format("\nThe starter test checks that every port accepts connections "
@@ -185,13 +186,14 @@ static int new_app_with_requests(const NewServerOptions& given) {
                             needs.ports, files);
   fill_in(files[0].text, "@project@",
           text_to_line(fs::proximate(needs.project, fs::absolute(folder)).string()));
-  print_wrapped(stdout, write_with_jobs(folder, with_pytest_files(files), given.archive, needs) +
-                            fmt::format("\nNotes:\n{2}  Each guess has a comment with GUESS.\n\n"
-                                        "Run the requests without faults first, and then search:\n"
-                                        "  {0} run {1} --set 'chaos=[]'\n"
-                                        "  {0} sweep {1} --swarm --budget 5min\n",
-                                        shell_quoted(program_called()),
-                                        shell_quoted((folder / "scenario.yaml").string()), notes));
+  print_wrapped(result_stream(),
+                write_with_jobs(folder, with_pytest_files(files), given.archive, needs) +
+                    fmt::format("\nNotes:\n{2}  Each guess has a comment with GUESS.\n\n"
+                                "Run the requests without faults first, and then search:\n"
+                                "  {0} run {1} --set 'chaos=[]'\n"
+                                "  {0} sweep {1} --swarm --budget 5min\n",
+                                shell_quoted(program_called()),
+                                shell_quoted((folder / "scenario.yaml").string()), notes));
   return kAsExpected;
 }
 
@@ -206,16 +208,17 @@ static int new_app(const NewServerOptions& given) {
   const fs::path folder = folder_for("app", options);
   const std::vector<NewFile> files = with_pytest_files(named_templates_in("app/", options.name));
   print_wrapped(
-      stdout, write_with_jobs(folder, files, given.archive) +
-                  fmt::format("\nThe shop passes as it is, and loses an order without its outbox:\n"
-                              "  {0} run {1}\n"
-                              "  {0} run {1} --set with.env.OUTBOX=off\n\n"
-                              "Try many seeds, with random faults:\n"
-                              "  {0} sweep {1} --swarm --seeds 1..10\n\n"
-                              "To test your own application, run `{0} new app` in the folder of "
-                              "its Compose file.\n",
-                              shell_quoted(program_called()),
-                              shell_quoted((folder / "scenario.yaml").string())));
+      result_stream(),
+      write_with_jobs(folder, files, given.archive) +
+          fmt::format("\nThe shop passes as it is, and loses an order without its outbox:\n"
+                      "  {0} run {1}\n"
+                      "  {0} run {1} --set with.env.OUTBOX=off\n\n"
+                      "Try many seeds, with random faults:\n"
+                      "  {0} sweep {1} --swarm --seeds 1..10\n\n"
+                      "To test your own application, run `{0} new app` in the folder of "
+                      "its Compose file.\n",
+                      shell_quoted(program_called()),
+                      shell_quoted((folder / "scenario.yaml").string())));
   return kAsExpected;
 }
 
@@ -237,7 +240,7 @@ static int new_server(const NewServerOptions& options) {
       "One seed can miss a bug, so try several:\n"
       "  {0} sweep {1} --seeds 1..10\n",
       shell_quoted(program_called()), shell_quoted((folder / "scenario.yaml").string()));
-  print_wrapped(stdout, text);
+  print_wrapped(result_stream(), text);
   return kAsExpected;
 }
 

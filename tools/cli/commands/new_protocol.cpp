@@ -16,6 +16,7 @@
 #include "tools/cli/common/build_id.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
@@ -193,9 +194,9 @@ static int new_protocol(const NewProtocolOptions& options) {
     throw BadInput("--archive: a protocol in Seedbed's own tree gets no CI job; name a folder");
   }
   const std::string& name = options.name;
-  print_wrapped(
-      stdout, root ? write_into_tree(*root, name)
-                   : write_project(options, files_of("protocol/project/", name), kNextForProtocol));
+  print_wrapped(result_stream(), root ? write_into_tree(*root, name)
+                                      : write_project(options, files_of("protocol/project/", name),
+                                                      kNextForProtocol));
   return kAsExpected;
 }
 
@@ -206,7 +207,7 @@ static int new_library(const NewProtocolOptions& options) {
   for (NewFile& file : files_of("protocol/project/", name)) {  // It has the .gitignore.
     if (file.path.string().starts_with('.')) files.push_back(std::move(file));
   }
-  print_wrapped(stdout, write_project(options, files, kNextForLibrary));
+  print_wrapped(result_stream(), write_project(options, files, kNextForLibrary));
   return kAsExpected;
 }
 

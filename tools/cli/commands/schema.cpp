@@ -5,6 +5,7 @@
 #include "tools/cli/common/command.h"
 #include "tools/cli/help/glossary.h"
 #include "tools/cli/help/rules.h"
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli {
 
@@ -19,9 +20,11 @@ struct SchemaOptions {
 
 static int schema(const SchemaOptions& options) {
   load_plugins(options.plugins);
-  if (options.checks) fmt::print("{}", reference_of_checks());
-  else if (options.glossary) fmt::print("{}", glossary_page());
-  else fmt::print("{}", options.markdown ? scenario_reference() : scenario_schema() + "\n");
+  if (options.checks) fmt::print(result_stream(), "{}", reference_of_checks());
+  else if (options.glossary) fmt::print(result_stream(), "{}", glossary_page());
+  else
+    fmt::print(result_stream(), "{}",
+               options.markdown ? scenario_reference() : scenario_schema() + "\n");
   return kAsExpected;
 }
 

@@ -20,6 +20,7 @@
 #include "tools/cli/commands/reproductions.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
@@ -134,27 +135,27 @@ void report(const ShrinkOptions& options, const Output& out, const Shrinking& s,
               {"why_not_smaller", why.empty() ? Json(nullptr) : Json(why)},
               {"file", !out ? Json(nullptr) : Json(options.out)}};
     if (!out) json["document"] = document;
-    fmt::print("{}\n", json.dump(2, ' ', false, Json::error_handler_t::replace));
+    fmt::print(result_stream(), "{}\n", json.dump(2, ' ', false, Json::error_handler_t::replace));
     return;
   }
-  if (!out) fmt::print("{}", document);
-  fmt::print(stderr, "{}: {}\n", s.failure.check, s.failure.message);
+  if (!out) fmt::print(result_stream(), "{}", document);
+  print_diagnostic("{}: {}\n", s.failure.check, s.failure.message);
   if (s.failure.check == servers::kTestCheck && s.shrunk.failure.message != s.failure.message) {
-    fmt::print(stderr, "after shrinking, {}\n", s.shrunk.failure.message);
+    print_diagnostic("after shrinking, {}\n", s.shrunk.failure.message);
     print_wrapped(stderr,
                   "note: if that is another failure, shrink with --set 'with.symptoms=\"TEXT\"', "
                   "where TEXT is a part of a line that only the first one prints\n");
   }
-  if (has_end) fmt::print(stderr, "before: {}\nafter:  {}\n", size_text(before), size_text(after));
-  fmt::print(stderr, "{} in {:.1f} s{}\n", count_of(s.shrunk.runs, "run"), s.shrunk.seconds,
-             s.shrunk.cut_short
-                 ? "; the budget expired, so raise --runs or --budget for a smaller scenario"
-                 : "");
+  if (has_end) print_diagnostic("before: {}\nafter:  {}\n", size_text(before), size_text(after));
+  print_diagnostic("{} in {:.1f} s{}\n", count_of(s.shrunk.runs, "run"), s.shrunk.seconds,
+                   s.shrunk.cut_short
+                       ? "; the budget expired, so raise --runs or --budget for a smaller scenario"
+                       : "");
   if (!why.empty()) print_wrapped(stderr, "note: " + why + '\n');
   if (out.is_file() && s.failure.ending == Ending::kUnknown) {
-    fmt::print(stderr, "{}: leaves the check unknown for the same reason\n", options.out);
+    print_diagnostic("{}: leaves the check unknown for the same reason\n", options.out);
   } else if (out.is_file()) {
-    fmt::print(stderr, "{}: reproduces the failure in a fresh process\n", options.out);
+    print_diagnostic("{}: reproduces the failure in a fresh process\n", options.out);
   }
 }
 
@@ -176,8 +177,8 @@ static int shrink(const ShrinkOptions& options) {
     s.failure = outcome_of(scenario_of(s.start), pool);
   }
   if (!s.failure.fingerprint) {
-    fmt::print(stderr, "{}: seed {} does not fail, so there is nothing to shrink\n",
-               options.scenario.file, s.start.seed);
+    print_diagnostic("{}: seed {} does not fail, so there is nothing to shrink\n",
+                     options.scenario.file, s.start.seed);
     return kBadInput;
   }
   heed_interrupts();

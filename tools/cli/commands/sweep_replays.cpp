@@ -67,7 +67,7 @@ RunRow as_unconfirmed(RunRow row, const std::string& objection) {
       "this seed failed `{}`, but {} ({}). The failure was: {}", row.check, objection,
       warning != row.details.warnings.end() ? warning->second
       : row.ending == Ending::kTimeout || row.ending == Ending::kMemory
-          ? "this limit depends on the host"
+          ? std::string(kLimitOfHost)
           : "a file has changed, or the run depends on more than its seed; try `seedbed verify`",
       row.message);
   row.ending = Ending::kUnknown;

@@ -9,6 +9,7 @@
 #include "sim/host/interrupts.h"
 #include "sim/report/sweep/sweep_page.h"
 #include "tools/cli/commands/sweep_replays.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/summaries/sweep_screen.h"
 #include "tools/cli/text/summaries/sweep_text.h"
 
@@ -29,6 +30,7 @@ ResultFiles open_results(Outputs& outputs, const ResultOptions& options) {
 
 int write_results(const ResultOptions& options, const ResultFiles& files, const SweepReport& report,
                   ResultStore& store, std::string (*screen)(const SweepReport&)) {
+  const PostponedSigpipe postponed;
   std::exception_ptr unwritten;
   const auto save = [&](const Output& file, const std::string& text,
                         std::ios::openmode mode = std::ios::out) {
@@ -44,9 +46,9 @@ int write_results(const ResultOptions& options, const ResultFiles& files, const 
     save(step, markdown_to_add(step.is_file() ? step.path() : "", report), std::ios::app);
   }
   const auto as_text = options.verbose ? sweep_text : screen != nullptr ? screen : sweep_screen;
-  fmt::print("{}", options.json ? sweep_json(report) + '\n' : as_text(report));
+  fmt::print(result_stream(), "{}", options.json ? sweep_json(report) + '\n' : as_text(report));
   // The HTML report comes last, because it replays some seeds.
-  std::fflush(stdout);
+  std::fflush(result_stream());
   Console console;
   if (files.report) save(files.report, sweep_page(report, store, console));
   if (unwritten) std::rethrow_exception(unwritten);

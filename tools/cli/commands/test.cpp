@@ -20,6 +20,7 @@
 #include "tools/cli/commands/sweep_results.h"
 #include "tools/cli/common/strict_values.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/summaries/sweep_screen.h"
 #include "tools/cli/text/summaries/sweep_text.h"
 
@@ -158,7 +159,7 @@ std::string test_screen(const SweepReport& report) {
   auto [text, notes] = output_of(options, row.job.seed);
   if (!text.empty())
     text = fmt::format("The output of the test with seed {}:\n{}\n", row.job.seed, text);
-  text += sweep_screen(report) + wrapped(notes, screen_width(stdout));
+  text += sweep_screen(report) + wrapped(notes, screen_width(result_stream()));
   const std::string remark = remark_if_broken(options, row.job.seed);
   if (!remark.empty()) return text + remark;
   return text + fmt::format("why:    {}\nshrink: {}\n",

@@ -158,8 +158,8 @@ void write_window(const TraceOptions& options, const Output& out, Run& run) {
 static int trace(const TraceOptions& options) {
   const auto scenario = load(options.scenario);
   Outputs outputs(inputs_of(*scenario));
-  const Output out = outputs.open("--out", options.out, FileKind::kTrace);
-  const auto body = [&](Workplace& place, bool repeated) {
+  const Output file = outputs.open("--out", options.out, FileKind::kTrace);
+  const auto body = [&](const Output& out, Workplace& place, bool repeated) {
     Run& run = place.begin(scenario);
     if (repeated && out.is_stdout()) {
       run.to_end();  // The first process has already printed the output.
@@ -170,8 +170,12 @@ static int trace(const TraceOptions& options) {
     if (breakdown != nullptr) throw RunAborted(breakdown_text(*breakdown));
     return kAsExpected;
   };
-  return outputs.keep_on_bad_input(
-      [&] { return exit_code_or_throw(run_within_limits(options.scenario, body)); });
+  return file.replace_with([&](const Output& draft) {
+    return exit_code_of([&] {
+      return exit_code_or_throw(
+          run_within_limits(options.scenario, std::bind_front(body, std::cref(draft))));
+    });
+  });
 }
 
 void add_trace_command(CLI::App& app, int& exit_code) {

@@ -8,6 +8,7 @@
 #include "sim/scenario/scenario_reader.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli {
 
@@ -39,7 +40,7 @@ static int validate(const ValidateOptions& options) {
     });
     bad += code != kAsExpected;
   }
-  fmt::print("{} of {} scenarios valid\n", files.size() - bad, files.size());
+  fmt::print(result_stream(), "{} of {} scenarios valid\n", files.size() - bad, files.size());
   return bad == 0 ? kAsExpected : kBadInput;
 }
 

@@ -6,6 +6,7 @@
 #include "sim/host/process.h"
 #include "sim/run/plugin.h"
 #include "tools/cli/common/command.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/summaries/parting_text.h"
 
 namespace seedbed::cli {
@@ -15,6 +16,7 @@ namespace {
 struct VerifyOptions {
   ScenarioOptions scenario;
   std::string seeds = "1..10";
+  std::string after;
 };
 
 constexpr int kMostPairs = 5;
@@ -34,25 +36,31 @@ void print_first_difference(const RunName& one, const RunName& other) {
     print_states(*parting, one, other);
     return;
   }
-  fmt::print("  {} further pairs of runs matched, so the difference is intermittent\n", kMostPairs);
+  fmt::print(result_stream(),
+             "  {} further pairs of runs matched, so the difference is intermittent\n", kMostPairs);
 }
 
 /// Whether the seed has one history. Where a plugin takes part its second run comes after another
 /// one in the same process, so that what outlives a run, such as a static variable, shows.
-bool has_one_history(const ScenarioOptions& options, std::uint64_t seed, const Replay& first) {
+bool has_one_history(const ScenarioOptions& options, const std::string& after, std::uint64_t seed,
+                     const Replay& first) {
   ScenarioOptions later = options;
-  if (!loaded_plugins().empty()) later.after = seed + 1;
-  const std::string second = replay_in_fresh_process(later, seed).digest;
+  later.after = after.empty() && !loaded_plugins().empty() ? std::to_string(seed + 1) : after;
+  const auto [second, breakdown] = replay_in_fresh_process(later, seed);
+  if (breakdown != first.breakdown && !breakdown.empty() && !later.after.empty())
+    fmt::print(result_stream(), "seed {} after seed {}: {}\n", seed, later.after, breakdown);
   if (first.digest == second) return true;
-  const std::string alone = later.after ? replay_in_fresh_process(options, seed).digest : second;
+  const std::string alone =
+      later.after.empty() ? second : replay_in_fresh_process(options, seed).digest;
   if (alone != first.digest) {
-    fmt::print("seed {}: digests {} and {}\n", seed, first.digest, alone);
+    fmt::print(result_stream(), "seed {}: digests {} and {}\n", seed, first.digest, alone);
     print_first_difference({options, seed}, {options, seed});
   } else {
     fmt::print(
+        result_stream(),
         "seed {}: digest {} alone, but {} after seed {} in the same process: state leaks between "
         "runs, for example through a static variable\n",
-        seed, first.digest, second, *later.after);
+        seed, first.digest, second, later.after);
     print_first_difference({options, seed}, {later, seed});
   }
   return false;
@@ -69,13 +77,13 @@ static int verify(const VerifyOptions& options) {
     const Replay first = replay_in_fresh_process(options.scenario, seed);
     if (!first.breakdown.empty()) {
       broke_down = true;
-      fmt::print("seed {}: {}\n", seed, first.breakdown);
+      fmt::print(result_stream(), "seed {}: {}\n", seed, first.breakdown);
     }
-    if (!has_one_history(options.scenario, seed, first)) ++differing;
+    if (!has_one_history(options.scenario, options.after, seed, first)) ++differing;
     if (seed == seeds.last) break;
   }
   const std::uint64_t count = seeds.last - seeds.first + 1;
-  fmt::print("{} of {} seeds replayed identically\n", count - differing, count);
+  fmt::print(result_stream(), "{} of {} seeds replayed identically\n", count - differing, count);
   return differing == 0 && !broke_down ? kAsExpected : kNotAsExpected;
 }
 
@@ -85,6 +93,11 @@ void add_verify_command(CLI::App& app, int& exit_code) {
                   verify, exit_code);
   add_scenario(*command, options.scenario, false);
   command->add_option("--seeds", options.seeds, "seed range A..B")->capture_default_str();
+  command
+      ->add_option("--after", options.after,
+                   "seeds that precede the second run in its process, such as 1..5,9 (default: "
+                   "with a plugin, the next seed)")
+      ->type_name("SEEDS");
 }
 
 }  // namespace seedbed::cli

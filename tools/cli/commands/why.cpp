@@ -12,6 +12,7 @@
 #include "tools/cli/commands/why_faults.h"
 #include "tools/cli/common/command.h"
 #include "tools/cli/text/changed_parameters.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/why_text.h"
 
@@ -47,7 +48,8 @@ Violation wanted_violation(const Result& result, const std::string& check) {
 /// or steps, or if the failure is an overload. A check that reached its limit is slow in each run.
 bool is_worth_shrinking(const Scenario& scenario, const RunRow& failure) {
   constexpr std::uint64_t kFewEvents = 300;
-  if (failure.ending == Ending::kUnknown) return false;
+  if (failure.ending == Ending::kUnknown || failure.details.is_overload) return false;
+  if (failure.check == kSloCheck) return false;  // Fewer operations have other percentiles.
   if (scenario.schedule || failure.events <= kFewEvents) return false;
   if (!scenario.workload) return true;
   return scenario.workload->listed.empty() &&
@@ -112,7 +114,8 @@ int print_why(const WhyOptions& options, Run& simulation, const std::string& com
     const Violation violation = wanted_violation(result, options.check);
     print_needed_faults(simulation, violation, command, options.json, options.runs);
     if (!options.json && shrunk.empty())
-      fmt::print("debug:  {}\n", repeat_command(options.scenario, result.seed, "debug"));
+      fmt::print(result_stream(), "debug:  {}\n",
+                 repeat_command(options.scenario, result.seed, "debug"));
     return kAsExpected;
   }
   WhyStory story{.run = simulation, .command = command, .shrunk = shrunk};
@@ -130,7 +133,7 @@ int print_why(const WhyOptions& options, Run& simulation, const std::string& com
     if (const std::string set = remaining_parameters(options.scenario, *scenario); !set.empty())
       story.found.summary.push_back(fmt::format("In this run, {}.", set));
   }
-  fmt::print("{}", options.json ? why_json(story) : why_text(story));
+  fmt::print(result_stream(), "{}", options.json ? why_json(story) : why_text(story));
   return kAsExpected;
 }
 

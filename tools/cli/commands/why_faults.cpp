@@ -13,6 +13,7 @@
 #include "sim/run/result.h"
 #include "tools/cli/text/progress.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/timeline.h"
 #include "tools/cli/text/why_text.h"
@@ -96,15 +97,16 @@ void print_needed_faults(const Run& failed, const Violation& violation, const st
                      {"summary", told["summary"]},
                      {"story", told["story"]}});
     if (told.contains("interleaving")) document["interleaving"] = told["interleaving"];
-    return fmt::print("{}\n", document.dump(2, ' ', false, Document::error_handler_t::replace));
+    return fmt::print(result_stream(), "{}\n",
+                      document.dump(2, ' ', false, Document::error_handler_t::replace));
   }
   const std::string headline = fmt::format(
       "{}{} at {}: {}", styled(Style::kBold, shown(violation.check)),
       violation.is_doubt ? " is unknown" : "", to_text(violation.at), shown(violation.message));
-  fmt::print("{}\n\n{}\n{}", wrapped(headline, kUsualWidth),
+  fmt::print(result_stream(), "{}\n\n{}\n{}", wrapped(headline, kUsualWidth),
              servers::secrets_of(failed).masked(why_of_servers(story, failed.world().names())),
              conclusion_of(found, faults.size(), violation.is_doubt));
-  fmt::print("{}\n", styled(Style::kDim, "replay: " + command));
+  fmt::print(result_stream(), "{}\n", styled(Style::kDim, "replay: " + command));
 }
 
 }  // namespace seedbed::cli

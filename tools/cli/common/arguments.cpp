@@ -14,6 +14,7 @@
 #include "tools/cli/common/standard_streams.h"
 #include "tools/cli/common/strict_values.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli {
 
@@ -76,16 +77,16 @@ void add_help_command(CLI::App& app) {
     }
     // Not help(), which is that of the command under way: this one.
     const auto formatter = app.get_formatter();
-    print_wrapped(stdout, named.empty()
-                              ? formatter->make_help(&app, app.get_name(), {})
-                              : formatter->make_help(named.front(), "seedbed " + name, {}));
+    print_wrapped(result_stream(),
+                  named.empty() ? formatter->make_help(&app, app.get_name(), {})
+                                : formatter->make_help(named.front(), "seedbed " + name, {}));
   });
 }
 
 int parse_and_run(const Commands& commands, int argc, char** argv) {
   if (argc > 1 && std::string_view(argv[1]) == "needed-parts") {
     for (const std::string& part : needed_parts(std::vector<std::string>(argv + 2, argv + argc)))
-      fmt::print("{}\n", part);
+      fmt::print(result_stream(), "{}\n", part);
     return kAsExpected;
   }
   CLI::App app{
@@ -120,7 +121,7 @@ int parse_and_run(const Commands& commands, int argc, char** argv) {
     std::ostringstream out;
     std::ostringstream errors;
     const bool asked_for = app.exit(e, out, errors) == 0;
-    print_wrapped(stdout, out.str());
+    print_wrapped(result_stream(), out.str());
     print_wrapped(stderr, errors.str());
     return asked_for ? kAsExpected : kBadInput;
   }
@@ -133,8 +134,10 @@ int parse_and_run(const Commands& commands, int argc, char** argv) {
 
 int run_program(const Commands& commands, int argc, char** argv) {
   fill_closed_standard_streams();
+  // A write beyond `ulimit -f` then fails as on a full disk. Other programs inherit no handler.
+  signal(SIGXFSZ, [](int) {});
   report_plugins_that_crash();
-  os::report_progress = [](std::string_view text) { fmt::print(stderr, "{}\n", text); };
+  os::report_progress = [](std::string_view text) { print_diagnostic("{}\n", text); };
   return exit_code_of([&] { return parse_and_run(commands, argc, argv); });
 }
 

@@ -7,13 +7,14 @@
 #include <exception>
 #include <new>
 
-#include "sim/host/installed.h"
 #include "sim/explore/results/sqlite.h"
+#include "sim/host/installed.h"
 #include "sim/host/interrupts.h"
 #include "sim/host/process.h"
 #include "sim/protocol/protocol.h"
 #include "tools/cli/common/build_id.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/syscall_logs.h"
 
 namespace seedbed::cli {
@@ -22,7 +23,7 @@ namespace {
 
 /// Writes what is still in the buffer: only then is it known whether there was room for all of it.
 void finish_stdout() {
-  if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0) {
+  if (std::fflush(result_stream()) != 0 || std::ferror(result_stream()) != 0) {
     throw LostResult(not_written("stdout"));
   }
 }
@@ -121,7 +122,7 @@ void add_stored_runs(CLI::App& command, SweepOptions& options, const std::string
       ->check(CLI::Range(std::uint64_t{1}, kMostSeed));
   command.add_option("--out", options.out, "SQLite database to store the results in")
       ->type_name("FILE.db");
-  command.add_flag("--resume", options.resume, "skip the runs already stored in --out");
+  command.add_flag("--resume", options.resume, "skip the runs that have finished in --out");
 }
 
 void add_results(CLI::App& command, ResultOptions& options) {
@@ -188,23 +189,23 @@ int exit_code_of(const std::function<int()>& body) {
     print_wrapped(stderr, std::string(e.what()) + '\n');
     return kBadInput;
   } catch (const NotDeterministic& e) {
-    fmt::print(stderr, "{}\n", e.what());
+    print_diagnostic("{}\n", e.what());
     return kNotAsExpected;
   } catch (const LostResult& e) {
-    fmt::print(stderr, "{}\n", e.what());
+    print_diagnostic("{}\n", e.what());
     return kOurFault;
   } catch (const std::bad_alloc&) {
-    std::fputs("out of memory: the command needs more than this process can get\n", stderr);
+    write_diagnostic("out of memory: the command needs more than this process can get\n");
     return kUndecided;
   } catch (const std::exception& e) {
-    if (std::ferror(stdout) != 0) {  // fmt::print says so
-      fmt::print(stderr, "{}\n", not_written("stdout"));
+    if (std::ferror(result_stream()) != 0) {  // fmt::print says so
+      print_diagnostic("{}\n", not_written("stdout"));
       return kOurFault;
     }
-    fmt::print(stderr,
-               "internal error in Seedbed: {}\nPlease report this bug and include the command that "
-               "you ran.\n",
-               e.what());
+    print_diagnostic(
+        "internal error in Seedbed: {}\nPlease report this bug and include the command that "
+        "you ran.\n",
+        e.what());
     return kOurFault;
   }
 }

@@ -34,7 +34,12 @@ class Output {
 
   /// Replaces the contents, or appends with std::ios::app. Throws as fail_to_write does.
   void write(std::string_view text, std::ios::openmode mode = std::ios::out) const;
-  /// Empties the file for a run that writes it gradually. See Outputs::keep_on_bad_input.
+  /// Returns the exit code of `write`, whose processes may stream to the output that it is given.
+  /// Their text then replaces the file, unless it was lost or the input was invalid.
+  int replace_with(const std::function<int(const Output& draft)>& write) const;
+  /// Keeps the old file instead of this draft.
+  void discard() const;
+  /// Empties the file or the draft, for a run that writes it gradually.
   std::unique_ptr<OutputFile> stream(OutputFile::Flush flush) const;
   /// Creates a folder and its parents. Throws BadInput.
   void create_folder() const;
@@ -43,6 +48,7 @@ class Output {
   friend class Outputs;
 
   host::Destination destination_;
+  std::string draft_;
 };
 
 /// Its members are those of host::OutputGuard, which describes them.

@@ -12,6 +12,7 @@
 #include "sim/base/os/platform.h"
 #include "sim/host/errors.h"
 #include "tools/cli/common/main.h"
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli {
 
@@ -47,6 +48,7 @@ void guard_load(const char* path) {
   static std::array<struct sigaction, kSignalsOfALoad.size()> before;
   static std::array<char, 1 << 16> stack;  // for a plugin that overflows the usual one
   static stack_t stack_before;
+  reserve_result_stream();
   plugin_being_loaded = path;
   const itimerval limit{{}, {path != nullptr ? kSecondsToLoad : 0, 0}};
   setitimer(ITIMER_VIRTUAL, &limit, nullptr);

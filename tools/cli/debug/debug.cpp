@@ -13,6 +13,7 @@
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/debug/line_editor.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli {
 
@@ -63,7 +64,7 @@ constexpr PromptCommand kPromptCommands[] = {
 
 void print_prompt_help(Session& /*session*/, std::string_view /*nothing*/) {
   for (const auto& [name, arguments, about, execute] : kPromptCommands) {
-    print_wrapped(stdout,
+    print_wrapped(result_stream(),
                   fmt::format("  {:<18}  {}\n", fmt::format("{} {}", name, arguments), about));
   }
 }
@@ -100,7 +101,7 @@ bool execute_line(Session& session, std::string_view line) {
   } catch (const AssertionFailed& failed) {  // A program has exceeded a limit.
     throw BadInput(fmt::format("{}: {}", command.name, failed.what()));
   }
-  std::fflush(stdout);
+  std::fflush(result_stream());
   return command.execute != nullptr;
 }
 
@@ -128,7 +129,7 @@ int converse(Session& session) {
         goes_on = execute_line(session, *line);
       } catch (const Cancelled&) {
         session.status.clear();
-        fmt::print(stderr, "cancelled\n");
+        print_diagnostic("cancelled\n");
       } catch (...) {
         session.status.clear();
         throw;
@@ -164,7 +165,7 @@ int debug(const DebugOptions& options) {
   const bool has_user = options.commands.empty() && isatty(STDIN_FILENO) == 1;
   Session session(options.scenario, has_user ? ask_user : script_of(options.commands));
   if (has_user) debugger::show_verdict(session, "");
-  std::fflush(stdout);
+  std::fflush(result_stream());
   const std::string usual = session.recording().violation ? "failure" : "end";
   debugger::go_to(session, options.at.empty() ? usual : options.at);
   return has_user ? converse(session) : follow_script(session);

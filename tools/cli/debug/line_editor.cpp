@@ -10,6 +10,7 @@
 #include <memory>
 
 #include "sim/host/interrupts.h"
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli {
 
@@ -41,7 +42,7 @@ std::optional<std::string> read_line(const std::string& prompt) {
   const auto edit = reinterpret_cast<char* (*)(const char*)>(libedit_symbol("readline"));
   const auto remember = reinterpret_cast<int (*)(const char*)>(libedit_symbol("add_history"));
   if (edit == nullptr || remember == nullptr) {
-    fmt::print(stderr, "{}", prompt);
+    print_diagnostic("{}", prompt);
     std::string line;
     return std::getline(std::cin, line) ? std::optional(line) : std::nullopt;
   }
@@ -55,10 +56,10 @@ std::optional<std::string> read_line(const std::string& prompt) {
 }  // namespace
 
 std::optional<std::string> read_edited_line(const std::string& prompt) {
-  std::fflush(stdout);
+  std::fflush(result_stream());
   std::optional<std::string> line = read_line(prompt);
   if (line) return line;
-  fmt::print(stderr, "\n");
+  print_diagnostic("\n");
   if (!host::interrupted()) return std::nullopt;
   std::cin.clear();
   std::clearerr(stdin);

@@ -14,6 +14,7 @@
 #include "sim/run/figures/figures.h"
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli::debugger {
@@ -52,14 +53,14 @@ void warn_of_writable_paths(const Scenario& scenario) {
 
 void run_and_print(Session& session, const Run& run, Inspection& inspection,
                    const std::string& line) {
-  const bool is_terminal = isatty(STDOUT_FILENO) == 1;
+  const bool is_terminal = isatty(fileno(result_stream())) == 1;
   std::string pending;  // A secret may arrive in pieces, so only whole lines are printed.
   const auto print = [&](std::size_t size) {
     session.status.clear();
     const std::string text = detail::without_secrets(pending.substr(0, size));
     pending.erase(0, size);
-    fmt::print("{}", is_terminal ? shown(text) : text);
-    std::fflush(stdout);
+    fmt::print(result_stream(), "{}", is_terminal ? shown(text) : text);
+    std::fflush(result_stream());
   };
   const Inspection::Outcome outcome = inspection.run(line, [&](std::string_view output) {
     throw_if_cancelled();
@@ -121,13 +122,15 @@ Finding look(Session& session, Moment moment, NodeId node, const std::string& qu
 
 void print_finding(std::string_view label, const Finding& finding) {
   constexpr std::size_t kMostRows = 5;
-  fmt::print("{}{}\n", label, finding.ending.empty() ? "" : " the command " + finding.ending);
+  fmt::print(result_stream(), "{}{}\n", label,
+             finding.ending.empty() ? "" : " the command " + finding.ending);
   const std::string output = detail::without_secrets(finding.output);
   std::string_view rest = output;
   if (rest.empty() && finding.ending.empty()) rest = "(no output)";
   for (std::size_t row = 0; !rest.empty() && row <= kMostRows; ++row) {
     const std::string_view line = rest.substr(0, rest.find('\n'));
-    fmt::print("  {}\n", row < kMostRows ? shown(nodes::printable(line, 200)) : "...");
+    fmt::print(result_stream(), "  {}\n",
+               row < kMostRows ? shown(nodes::printable(line, 200)) : "...");
     rest.remove_prefix(std::min(line.size() + 1, rest.size()));
   }
 }
@@ -138,7 +141,7 @@ void print_surroundings(const Session& session) {
   const std::size_t next = session.recording().lines_until(session.moment());
   const std::size_t end = std::min(next + kAfter, lines.size());
   for (std::size_t i = next - std::min(next, kBefore); i < end; ++i) {
-    fmt::print("{}{}", i + 1 == next ? "> " : "  ", row_of(session, lines[i]));
+    fmt::print(result_stream(), "{}{}", i + 1 == next ? "> " : "  ", row_of(session, lines[i]));
   }
 }
 
@@ -183,11 +186,11 @@ void bisect(Session& session, NodeId node, const std::string& question) {
     (has_changed ? after : before) = found;
   }
   session.move_to(moments[late]);
-  fmt::print("The result changes at {}, with event {}.\n", to_text(session.now()),
+  fmt::print(result_stream(), "The result changes at {}, with event {}.\n", to_text(session.now()),
              session.moment());
   print_finding("Before:", before);
   print_finding("After:", after);
-  fmt::print("What happened then:\n");
+  fmt::print(result_stream(), "What happened then:\n");
   print_surroundings(session);
 }
 
@@ -238,7 +241,7 @@ void show_state(Session& session, std::string_view node_and_field) {
     throw BadInput(fmt::format("{} describes no field '{}' at this moment", session.name(node),
                                shown(node_and_field)));
   }
-  print_wrapped(stdout, text);
+  print_wrapped(result_stream(), text);
 }
 
 void find_change(Session& session, std::string_view node_and_command) {

@@ -10,6 +10,7 @@
 #include "sim/scenario/yaml/units.h"
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli::debugger {
@@ -70,7 +71,7 @@ void arrive_at(Session& session, auto... target) {
   }
   print_wrapped(stderr, where + '\n');
   if (const std::size_t count = recording.lines_until(session.moment()); count > 0) {
-    fmt::print(stderr, "{}", row_of(session, recording.lines[count - 1]));
+    print_diagnostic("{}", row_of(session, recording.lines[count - 1]));
   }
 }
 
@@ -122,7 +123,7 @@ std::string row_of(const Session& session, const Recording::Line& line) {
   if (!recording.has_programs()) row += fmt::format(" #{}", line.moment);
   row += fmt::format(" {} {}", line.node ? session.name(line.node) : "--", shown(line.text));
   std::ranges::replace(row, '\n', ' ');
-  const std::size_t width = screen_width(stdout);
+  const std::size_t width = screen_width(result_stream());
   return (width == 0 ? row : nodes::printable(row, 2 * width - 8)) + '\n';
 }
 
@@ -154,7 +155,7 @@ void show_log(Session& session, std::string_view node_and_count) {
   std::size_t first = end;
   while (first > 0 && left > 0) left -= is_wanted(--first) ? 1U : 0U;
   for (; first < end; ++first) {
-    if (is_wanted(first)) fmt::print("{}", row_of(session, lines[first]));
+    if (is_wanted(first)) fmt::print(result_stream(), "{}", row_of(session, lines[first]));
   }
 }
 
@@ -162,16 +163,16 @@ void search_log(Session& session, std::string_view text) {
   moment_of_line(session, text);
   for (const Recording::Line& line : session.recording().lines) {
     throw_if_cancelled();
-    if (line.text.contains(text)) fmt::print("{}", row_of(session, line));
+    if (line.text.contains(text)) fmt::print(result_stream(), "{}", row_of(session, line));
   }
 }
 
 void list_faults(Session& session, std::string_view /*nothing*/) {
   const Recording& recording = session.recording();
-  if (recording.faults.empty()) fmt::print("This run has no faults.\n");
+  if (recording.faults.empty()) fmt::print(result_stream(), "This run has no faults.\n");
   for (std::size_t i = 0; i < recording.faults.size(); ++i) {
     const Recording::Injected& fault = recording.faults[i];
-    print_wrapped(stdout,
+    print_wrapped(result_stream(),
                   fmt::format("{:3}  {}  {}\n", i + 1, to_text(recording.time_of(fault.moment + 1)),
                               shown(fault.text)));
   }
@@ -183,7 +184,8 @@ void list_nodes(Session& session, std::string_view /*nothing*/) {
     const ProcessBase* const process = world.process(n);
     std::string state(process == nullptr ? kDown : process->role());
     if (state.empty()) state = "up";
-    fmt::print("{:<12} {}{}\n", session.name(n), state, world.is_paused(n) ? ", paused" : "");
+    fmt::print(result_stream(), "{:<12} {}{}\n", session.name(n), state,
+               world.is_paused(n) ? ", paused" : "");
   }
 }
 

@@ -17,6 +17,7 @@
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/secret_files.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli::debugger {
@@ -117,17 +118,17 @@ void list_processes(Session& session, std::string_view node_name) {
   const NodeId node = session.node(node_name);
   const auto running = started_machine(session, session.present(), node).list_processes();
   session.status.clear();
-  fmt::print("{:>7} {:>7}  {:<26} COMMAND\n", "PID", "PARENT", "THREADS");
-  const std::size_t width = screen_width(stdout);
+  fmt::print(result_stream(), "{:>7} {:>7}  {:<26} COMMAND\n", "PID", "PARENT", "THREADS");
+  const std::size_t width = screen_width(result_stream());
   for (const tracer::ProcessInfo& process : running) {
     const std::string row =
         fmt::format("{:>7} {:>7}  {:<26} {}", process.id, process.parent, threads_text(process),
                     shown(detail::without_secrets(process.command)));
-    fmt::print("{}\n", nodes::printable(row, width == 0 ? row.size() : width - 4));
+    fmt::print(result_stream(), "{}\n", nodes::printable(row, width == 0 ? row.size() : width - 4));
   }
   for (const Recording::Crash& crash : crashes_on(session, node)) {
-    fmt::print("{:>7} {:>7}  {} at {}\n", crash.process, "", nodes::death_by(crash.signal),
-               to_text(session.recording().time_of(crash.moment)));
+    fmt::print(result_stream(), "{:>7} {:>7}  {} at {}\n", crash.process, "",
+               nodes::death_by(crash.signal), to_text(session.recording().time_of(crash.moment)));
   }
 }
 
@@ -135,7 +136,7 @@ void save_core(Session& session, std::string_view node_and_process) {
   const tracer::CoreFile core = core_of(session, node_and_process, [](const std::string& name) {
     return Outputs().open("core", name, FileKind::kCore).path();
   });
-  fmt::print("{}\n", gdb_command(core));
+  fmt::print(result_stream(), "{}\n", gdb_command(core));
 }
 
 void show_stacks(Session& session, std::string_view node_and_process) {

@@ -8,6 +8,7 @@
 
 #include "sim/host/interrupts.h"
 #include "tools/cli/text/progress.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
@@ -23,13 +24,13 @@ void StatusLine::show(std::string_view work, double fraction) {
   if (now < next_) return;
   next_ = now + kInterval;
   if (!takes_escapes(STDERR_FILENO)) return;
-  fmt::print(stderr, "\r\033[K{}{}{}", bar(std::min(fraction, 1.0)), stage, work);
+  print_diagnostic("\r\033[K{}{}{}", bar(std::min(fraction, 1.0)), stage, work);
   is_shown_ = true;
 }
 
 void StatusLine::clear() {
   if (!std::exchange(is_shown_, false)) return;
-  fmt::print(stderr, "\r\033[K");
+  print_diagnostic("\r\033[K");
   next_ = {};
 }
 

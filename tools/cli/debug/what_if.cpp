@@ -16,6 +16,7 @@
 #include "tools/cli/common/command.h"
 #include "tools/cli/debug/commands.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli::debugger {
 
@@ -130,7 +131,7 @@ void undo_change(Session& session, std::string_view /*nothing*/) {
 void show_verdict(Session& session, std::string_view /*nothing*/) {
   const Recording& recording = session.recording();
   const std::string message = recording.violation ? ": " + shown(recording.violation->message) : "";
-  print_wrapped(stdout, recording.verdict + message + '\n');
+  print_wrapped(result_stream(), recording.verdict + message + '\n');
 }
 
 void save_scenario(Session& session, std::string_view file) {
@@ -143,7 +144,8 @@ void save_scenario(Session& session, std::string_view file) {
   out.write(document_for(out.is_file() ? out.path() : "", *recording.scenario, recording.source));
   if (!out.is_file()) return;
   session.note_saved(out.path());
-  fmt::print("{} run {}\n", shell_quoted(program_called()), shell_quoted(out.path()));
+  fmt::print(result_stream(), "{} run {}\n", shell_quoted(program_called()),
+             shell_quoted(out.path()));
 }
 
 }  // namespace seedbed::cli::debugger

@@ -10,6 +10,7 @@
 #include "sim/run/figures/splits.h"
 #include "sim/run/result.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/table.h"
 #include "tools/cli/text/terminal.h"
 
@@ -44,7 +45,7 @@ std::string incidents_table(const Run& run, std::vector<Impact::Incident> incide
                         : "not reached",
          grouped(i.failed), grouped(i.unknown), clients_hit(run, i.clients)});
   }
-  return table(lines, screen_width(stdout), 1);
+  return table(lines, screen_width(result_stream()), 1);
 }
 
 }  // namespace

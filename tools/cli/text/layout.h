@@ -3,7 +3,7 @@
 //   Layout layout;
 //   layout.add(title);
 //   layout.add({{Priority::kRequired, count}, {Priority::kLow, names}});
-//   fmt::print("{}", layout.fitted(kRowsForPass));
+//   fmt::print(result_stream(), "{}", layout.fitted(kRowsForPass));
 #pragma once
 
 #include <cstddef>
@@ -11,6 +11,8 @@
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli {
 

@@ -10,6 +10,7 @@
 #include "sim/host/errors.h"
 #include "sim/host/format.h"
 #include "sim/interfaces/packets.h"
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli {
 
@@ -101,7 +102,7 @@ void NodeLogs::log_if_said(Time now, NodeId node, const PayloadHeader* payload) 
     files_[node.value - 1].write(fmt::format("{} {}\n", to_text(now), line));
   }
   if (!options_.errors) return;
-  fmt::print(stderr, "{} {} {}\n", to_text(now), world_.names()(node), host::shown(line));
+  print_diagnostic("{} {} {}\n", to_text(now), world_.names()(node), host::shown(line));
 }
 
 void NodeLogs::print_message(Time now, std::string_view verb, NodeId from, NodeId to,
@@ -109,8 +110,8 @@ void NodeLogs::print_message(Time now, std::string_view verb, NodeId from, NodeI
   std::string text;
   message.type->text(message.object(), text);
   const NodeNames& name = world_.names();
-  fmt::print(stderr, "{} {} {} -> {} {}\n", to_text(now), verb, name(from), name(to),
-             host::shown(name.rewritten_content(std::move(text))));
+  print_diagnostic("{} {} {} -> {} {}\n", to_text(now), verb, name(from), name(to),
+                   host::shown(name.rewritten_content(std::move(text))));
 }
 
 }  // namespace seedbed::cli

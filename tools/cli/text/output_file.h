@@ -20,8 +20,9 @@ class OutputFile {
     kEachLine,  // For a process that may crash in any event.
   };
 
-  /// "-" is stdout. Throws as fail_to_write does.
-  OutputFile(const std::string& path, Flush flush);
+  /// "-" is stdout. The text goes to `draft` instead if that is given, and a failed write then
+  /// removes it. Throws as fail_to_write does.
+  OutputFile(const std::string& path, Flush flush, std::string draft = "");
   ~OutputFile();
   OutputFile(const OutputFile&) = delete;
   OutputFile& operator=(const OutputFile&) = delete;
@@ -32,7 +33,7 @@ class OutputFile {
   void close();
 
  private:
-  std::string path_;
+  std::string path_, draft_;
   std::FILE* file_;
   std::string lost_;  // The error message of the first failed write.
 };

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
@@ -85,16 +86,14 @@ void Progress::tick(std::uint64_t done, std::optional<std::uint64_t> failures) {
   if (now - last_ < (terminal_ ? Clock::duration(kEachMove) : Clock::duration(kEachLine))) return;
   last_ = now;
   if (terminal_) {
-    fmt::print(stderr, "\r\033[K{}", line(done, failures));
+    print_diagnostic("\r\033[K{}", line(done, failures));
   } else {
-    fmt::print(stderr, "{}\n", line(done, failures));
+    print_diagnostic("{}\n", line(done, failures));
   }
-  std::fflush(stderr);
 }
 
 void Progress::end() {
-  if (terminal_) fmt::print(stderr, "\r\033[K");
-  std::fflush(stderr);
+  if (terminal_) print_diagnostic("\r\033[K");
 }
 
 }  // namespace seedbed::cli

@@ -7,6 +7,7 @@
 #include <cstdio>
 
 #include "tools/cli/text/progress.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
@@ -41,11 +42,9 @@ void run_with_bar(Run& run, Clock::time_point start) {
   while (run.step()) {
     if (++events % kEventsBetween != 0 || Clock::now() < next) continue;
     next = Clock::now() + kEachLook;
-    fmt::print(stderr, "\r\033[K{}", line(run, wall_since(start)));
-    std::fflush(stderr);
+    print_diagnostic("\r\033[K{}", line(run, wall_since(start)));
   }
-  if (next != start + kMoment) fmt::print(stderr, "\r\033[K");
-  std::fflush(stderr);
+  if (next != start + kMoment) print_diagnostic("\r\033[K");
 }
 
 }  // namespace

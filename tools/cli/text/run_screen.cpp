@@ -131,8 +131,7 @@ void lay_out_failures(const Run& run, const Result& result, Layout& layout) {
 
 }  // namespace
 
-std::string run_screen(const Run& run, const Result& result,
-                       std::span<const std::string> explanations, std::string_view commands) {
+std::string run_screen(const Run& run, const Result& result, std::size_t later_rows) {
   Layout layout;
   layout.add(headline(run, result) + '\n');
   lay_out_timeline(run, result, layout);
@@ -143,12 +142,7 @@ std::string run_screen(const Run& run, const Result& result,
   if (result.verdict == Verdict::kPass && !result.servers.empty()) {
     layout.add("This was one seed. `seedbed sweep` tries more.\n", Priority::kMedium);
   }
-  std::vector<Layout::Form> forms;
-  for (const std::string& text : explanations) {
-    forms.push_back({forms.empty() ? Priority::kHigh : Priority::kLow, text});
-  }
-  layout.add(std::move(forms));
-  layout.reserve(commands);
+  layout.reserve(std::string(later_rows, '\n'));
   return layout.fitted(result.verdict == Verdict::kPass ? kRowsForPass : kRowsForFailure);
 }
 

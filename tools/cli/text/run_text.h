@@ -1,6 +1,6 @@
 // The output of `seedbed run --verbose`, and the parts that the default output shares with it.
 //
-//   fmt::print("{}", render(run, judge(run), costs));
+//   fmt::print(result_stream(), "{}", render(run, judge(run), costs));
 #pragma once
 
 #include <string>
@@ -10,6 +10,7 @@
 #include "sim/run/result.h"
 #include "sim/run/run.h"
 #include "sim/workload/metrics/write_counts.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 #include "tools/cli/text/verdict_text.h"
 

@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <sstream>
 
+#include "tools/cli/text/streams.h"
+
 namespace seedbed::cli {
 
 namespace {
@@ -89,7 +91,8 @@ std::size_t screen_rows(std::string_view text) {
 }
 
 void print_wrapped(std::FILE* file, std::string_view text) {
-  fmt::print(file, "{}", wrapped(text, screen_width(file)));
+  const std::string lines = wrapped(text, screen_width(file));
+  file == stderr ? write_diagnostic(lines) : fmt::print(file, "{}", lines);
 }
 
 }  // namespace seedbed::cli

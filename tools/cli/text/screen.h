@@ -1,6 +1,6 @@
 // Wraps text at word boundaries to the width of the terminal.
 //
-//   print_wrapped(stdout, text);                 // unchanged if stdout is not a terminal
+//   print_wrapped(result_stream(), text);        // unchanged if stdout is not a terminal
 //   wrapped("  loss  fraction of messages ...", 80)
 #pragma once
 

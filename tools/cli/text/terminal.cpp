@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "tools/cli/text/streams.h"
+
 namespace seedbed::cli {
 
 namespace {
@@ -24,7 +26,7 @@ bool takes_escapes(int descriptor) {
 }
 
 std::string styled(Style style, std::string_view text) {
-  static const bool colour = takes_escapes(STDOUT_FILENO) && !is_set("NO_COLOR");
+  static const bool colour = takes_escapes(fileno(result_stream())) && !is_set("NO_COLOR");
   constexpr std::string_view kCodes[] = {"", "1", "2", "31", "32", "33", "36"};
   const std::string_view code = kCodes[static_cast<std::size_t>(style)];
   if (!colour || code.empty()) return std::string(text);

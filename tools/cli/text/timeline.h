@@ -1,7 +1,7 @@
 // The timeline of a run: one line for each injected fault, change of leader and violation. Faults
 // are always shown, and role changes as space allows.
 //
-//   fmt::print("{}", timeline(run, judge(run)));
+//   fmt::print(result_stream(), "{}", timeline(run, judge(run)));
 #pragma once
 
 #include <string>
@@ -9,6 +9,7 @@
 
 #include "sim/run/result.h"
 #include "sim/run/run.h"
+#include "tools/cli/text/streams.h"
 
 namespace seedbed::cli {
 

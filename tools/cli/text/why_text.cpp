@@ -9,6 +9,7 @@
 #include "sim/run/result.h"
 #include "tools/cli/text/screen.h"
 #include "tools/cli/text/side_by_side.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {
@@ -19,7 +20,7 @@ using Reason = StoryLine::Reason;
 
 std::size_t trace_width() {
   constexpr std::size_t kDefault = 80, kLeast = 60;
-  const std::size_t terminal = screen_width(stdout);
+  const std::size_t terminal = screen_width(result_stream());
   return terminal == 0 ? kDefault : std::max(terminal, kLeast);
 }
 

@@ -1,11 +1,13 @@
 // The causal trace of a failure, as text.
 //
-//   fmt::print("{}", why_text({simulation, violation, why(scenario, violation), command}));
+//   fmt::print(result_stream(), "{}", why_text({simulation, violation, why(scenario, violation),
+//   command}));
 #pragma once
 
 #include <string>
 
 #include "sim/report/why_json.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/terminal.h"
 
 namespace seedbed::cli {

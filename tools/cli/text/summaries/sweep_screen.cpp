@@ -10,6 +10,7 @@
 #include "sim/report/gap_report.h"
 #include "tools/cli/text/layout.h"
 #include "tools/cli/text/screen.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/summaries/sweep_text.h"
 
 namespace seedbed::cli {
@@ -17,7 +18,7 @@ namespace seedbed::cli {
 namespace {
 
 std::string for_the_screen(const std::string& text) {
-  return wrapped(shown(text), screen_width(stdout));
+  return wrapped(shown(text), screen_width(result_stream()));
 }
 
 /// Appends all of `text` if there is room, and otherwise its first `least` lines.

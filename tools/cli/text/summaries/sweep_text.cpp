@@ -8,10 +8,11 @@
 
 #include "sim/report/gap_report.h"
 #include "sim/report/sweep/experiment_report.h"
+#include "sim/run/evaluation/checks.h"
 #include "tools/cli/text/changed_parameters.h"
 #include "tools/cli/text/progress.h"
 #include "tools/cli/text/screen.h"
-#include "sim/run/evaluation/checks.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/verdict_text.h"
 
 namespace seedbed::cli {
@@ -39,11 +40,11 @@ std::string undecided_text(const SweepReport& report) {
     if (row == nullptr || report.summary->verdict(i) == Verdict::kPass) continue;
     const std::string title =
         fmt::format("unknown  {}", count_of(report.summary->tallies()[i].unknown, "seed"));
-    text += fmt::format(
-        "{}\n  first seed {}{}\n{}\n  {}\n\n", styled(Style::kYellow, title), row->job.seed,
-        of_scenario(report, *row),
-        wrapped(shown(fmt::format("  {}: {}", row->check, row->message)), screen_width(stdout)),
-        styled(Style::kDim, command_of(report, *row)));
+    text += fmt::format("{}\n  first seed {}{}\n{}\n  {}\n\n", styled(Style::kYellow, title),
+                        row->job.seed, of_scenario(report, *row),
+                        wrapped(shown(fmt::format("  {}: {}", row->check, row->message)),
+                                screen_width(result_stream())),
+                        styled(Style::kDim, command_of(report, *row)));
   }
   return text;
 }
@@ -71,7 +72,7 @@ std::string gaps_text(const SweepReport& report) {
         fmt::format("not exercised{}:{}\n{}", report.gaps.size() > 1 ? " in " + gaps.protocol : "",
                     lists.empty() ? " none" : "", lists);
   }
-  const std::size_t width = screen_width(stdout);
+  const std::size_t width = screen_width(result_stream());
   return wrapped(shown(text), width == 0 ? kWidthInALog : width);
 }
 
@@ -155,7 +156,7 @@ std::string group_text(const SweepReport& report, const FailureGroup& group) {
   const std::string changed = is_model ? shown(changed_parameters(group.cheapest.settings)) : "";
   const std::string message = group.cheapest.message + (changed.empty() ? "" : "\n  ") + changed;
   return fmt::format("{}\n  {}\n{}\n  {}\n", group_title(group), where,
-                     wrapped("  " + message, screen_width(stdout)),
+                     wrapped("  " + message, screen_width(result_stream())),
                      styled(Style::kDim, command_of(report, group.cheapest)));
 }
 
@@ -176,7 +177,7 @@ std::string server_lines(const SweepSummary& summary) {
     if (summary.scenarios().size() > 1) text += summary.scenarios()[i].name + ":\n";
     text += servers_text(summary.servers(i));
   }
-  return wrapped(shown(text), screen_width(stdout));
+  return wrapped(shown(text), screen_width(result_stream()));
 }
 
 std::string open_seeds_text(const SweepReport& report) {
@@ -219,7 +220,7 @@ std::string totals_text(const SweepReport& report) {
   const std::vector<SweepWarning> warnings = warnings_of(report);
   for (const SweepWarning& warning : warnings) unmet += "note: " + warning.message + '\n';
   if (!warnings.empty()) unmet += "--json and --report list the command that replays each note\n";
-  text += wrapped(shown(unmet), screen_width(stdout)) + earlier_failures_text(report);
+  text += wrapped(shown(unmet), screen_width(result_stream())) + earlier_failures_text(report);
   const Verdict verdict = verdict_of(report);
   text += styled(verdict, verdict == Verdict::kPass   ? "PASS"
                           : verdict == Verdict::kFail ? "FAIL"
@@ -233,7 +234,7 @@ std::string sweep_text(const SweepReport& report) {
   std::string text;
   for (const FailureGroup* group : summary.groups()) text += group_text(report, *group) + '\n';
   text += like_text(report) + open_seeds_text(report) + scenario_lines(report, true);
-  text += wrapped(shown(checks_text(summary.checks())), screen_width(stdout));
+  text += wrapped(shown(checks_text(summary.checks())), screen_width(result_stream()));
   text += server_lines(summary) + gap_section(summary.gaps()) + gaps_text(report);
   return text + debug_line(report) + totals_text(report);
 }
