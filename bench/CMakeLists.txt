@@ -10,6 +10,13 @@ target_link_libraries(seedbed_order PRIVATE CLI11::CLI11 nlohmann_json::nlohmann
 target_compile_definitions(seedbed_order PRIVATE SEEDBED_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 seedbed_use_mimalloc(seedbed_order)
 
+# tools/bench --growth looks for it beside the program. With the same allocator, the two differ only
+# in how they drive the seeds.
+add_executable(seedbed-holds growth/holds.cpp)
+set_target_properties(seedbed-holds PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tools)
+seedbed_link(seedbed-holds LINKS drivers PROTOCOLS raft)
+seedbed_use_mimalloc(seedbed-holds)
+
 find_package(benchmark QUIET)
 if(NOT benchmark_FOUND)
   message(STATUS "seedbed_bench is left out: Google Benchmark (libbenchmark-dev) is not installed")

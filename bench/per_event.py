@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Checks that the instructions per event grow neither with a run's length nor with its load.
 
-    bench/growth.py PROGRAM [--only TEXT]
+    bench/per_event.py PROGRAM [--only TEXT]
 
 For each protocol, it runs `swarm.yaml` with all its checks for 100 s, then for ten times as long,
-and then at ten times the request rate. `tools/bench --growth` builds the program and starts this.
+and then at ten times the request rate. `tools/bench --per-event` builds the program and starts this.
 
 A higher rate leaves the number of heartbeats and other cheap events unchanged, which raises the
 average. A run at the higher rate therefore also passes if its instructions per request do not grow.
@@ -109,7 +109,7 @@ def print_growth(growth: Growth) -> bool:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(prog="tools/bench --growth")
+    parser = argparse.ArgumentParser(prog="tools/bench --per-event")
     parser.add_argument("program", type=lambda path: Path(path).resolve(), help=argparse.SUPPRESS)
     parser.add_argument("--only", default="", help="only the protocols whose name contains this")
     options = parser.parse_args()
