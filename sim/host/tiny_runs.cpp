@@ -11,14 +11,14 @@ RunRow run_with_tiny_worlds(const Scenario& scenario, std::span<const Setting> p
   const auto run_tiny = [&](std::uint64_t tiny_seed) {
     place.note_tiny_seed(tiny_seed);
     RunRow row = run(tiny_seed);
-    place.end_run();  // A crash in a destructor belongs to this seed.
+    if (!is_failure(row.ending)) place.end_run();  // A crash in a destructor belongs to this seed.
     row.details.tiny_seed = tiny_seed;
     return row;
   };
   if (const auto deadly = place.deadly_tiny_seed()) return run_tiny(*deadly);
   RunRow row = run(seed);
-  place.end_run();
   if (is_failure(row.ending)) return row;
+  place.end_run();
   detail::TinyWorlds worlds(scenario, pinned, seed, row.events);
   while (const auto tiny_seed = worlds.next()) {
     begin_next_run();

@@ -18,6 +18,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/os/platform.h"
+#include "sim/base/sanitizers.h"
 #include "sim/base/text.h"
 #include "sim/host/process_state.h"
 #include "sim/host/result_descriptor.h"
@@ -26,10 +27,18 @@ namespace seedbed::host {
 
 namespace {
 
-constexpr int kOutOfMemory = 86;  // An exit code that nothing else uses.
+constexpr int kOutOfMemory = 86, kCrashedWithoutMemory = 87;  // Nothing else uses these codes.
+constexpr std::string_view kInDestructor = " in a destructor";
 
 /// Exits instead of throwing, because a catch block or noexcept function would hide the cause.
 [[noreturn]] void out_of_memory() { _exit(kOutOfMemory); }
+
+/// Code that ignores the failure of `malloc` crashes at once.
+void on_segmentation_fault(int number) {
+  if (errno == ENOMEM) _exit(kCrashedWithoutMemory);
+  signal(number, SIG_DFL);
+  raise(number);
+}
 
 bool read_all(int from, void* to, std::size_t size) {
   auto* bytes = static_cast<char*>(to);
@@ -87,6 +96,8 @@ void set_up_child(const WorkerLimits& limits) {
   limit(RLIMIT_CORE, 0);
   if (limits.memory > 0) limit(RLIMIT_AS, limits.memory);
   std::set_new_handler(out_of_memory);
+  errno = 0;
+  if (limits.memory > 0 && !detail::has_address_sanitizer()) signal(SIGSEGV, on_segmentation_fault);
 }
 
 /// Terminates the process with SIGPROF when the run or a single event exceeds its CPU time limit.
@@ -222,6 +233,7 @@ void work(int jobs, int rows, const WorkerLimits& limits, Workplace& place, cons
     if (place.tiny_seed()) row.details.tiny_seed = place.tiny_seed();  // It may have thrown.
     const auto took = std::chrono::duration_cast<std::chrono::microseconds>(now() - start);
     // A worker is killed in the end, and the CPU time of programs that still ran would be lost.
+    if (is_failure(row.ending) && place.has_foreign_run()) send(row, kProvisionalRow);
     place.end_run();
     Alarm::stop();
     row.wall_us = static_cast<std::uint64_t>(took.count());
@@ -245,11 +257,14 @@ Death death_of(int wait_status, const WorkerLimits& limits, const Workplace& pla
   const int signal = WIFSIGNALED(wait_status) ? WTERMSIG(wait_status) : 0;
   const std::uint64_t event = place.event();
   if (signal == SIGPROF) return overdue(limits, place);
-  if (WIFEXITED(wait_status) && WEXITSTATUS(wait_status) == kOutOfMemory) {
+  const int code = WIFEXITED(wait_status) ? WEXITSTATUS(wait_status) : 0;
+  if (code == kOutOfMemory || code == kCrashedWithoutMemory) {
     const std::string most = limits.memory == 0
                                  ? "the available memory"
                                  : fmt::format("the memory limit of {} MiB", limits.memory >> 20);
     Death death{Ending::kMemory, "", "exceeded " + most, event};
+    if (code == kCrashedWithoutMemory)
+      death.shape = "SIGSEGV", death.message += ", and then crashed with SIGSEGV";
     place.describe(death);
     return death;
   }
@@ -260,7 +275,9 @@ Death death_of(int wait_status, const WorkerLimits& limits, const Workplace& pla
     const char* name = os::signal_name(signal);
     const std::string shape = name == nullptr ? std::to_string(signal) : std::string("SIG") + name;
     return {Ending::kCrash, shape,
-            fmt::format("the process was terminated by {} ({})", shape, strsignal(signal)), event};
+            fmt::format("the process was terminated by {} ({}){}", shape, strsignal(signal),
+                        place.is_ending_run() ? kInDestructor : ""),
+            event};
   }
   const std::string how = fmt::format("exit({})", WEXITSTATUS(wait_status));
   return {Ending::kCrash, how, "the process called " + how, event};
@@ -308,10 +325,11 @@ void begin_next_run() { Alarm::restart(); }
 void begin_output(const char* name) { Alarm::begin_output(name); }
 
 std::optional<Death> death_at_teardown(const WorkerLimits& limits, Workplace& place) {
+  if (!place.has_foreign_run()) return std::nullopt;
   Workplace trial;
   Outcome outcome = run_apart(limits, trial, [&] { return place.detach(), place.end_run(), 0; });
   if (outcome.exit_code) return std::nullopt;
-  outcome.death.message += " in a destructor";
+  outcome.death.message += kInDestructor;
   return std::move(outcome.death);
 }
 

@@ -60,6 +60,7 @@ void begin_next_run();
 /// literal, and becomes Death::output.
 void begin_output(const char* name);
 /// Destroys the run of `place` in a copy of this process, and returns how that died, if it did.
+/// It trusts the built-in protocols.
 std::optional<Death> death_at_teardown(const WorkerLimits& limits, Workplace& place);
 
 }  // namespace seedbed::host

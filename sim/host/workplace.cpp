@@ -63,7 +63,10 @@ Run& Workplace::begin(std::shared_ptr<const Scenario> scenario) {
 }
 
 void Workplace::end_run() {
-  if (shared_->runs.exchange(false)) run().~Run();
+  if (!shared_->runs.exchange(false)) return;
+  shared_->is_ending_run = true;
+  run().~Run();
+  shared_->is_ending_run = false;
 }
 
 void Workplace::detach() {

@@ -69,6 +69,9 @@ class Workplace {
   /// Starts a run, replacing the previous one.
   Run& begin(std::shared_ptr<const Scenario> scenario);
   void end_run();
+  bool is_ending_run() const { return shared_->is_ending_run; }
+  /// Whether it holds a run whose protocol is not built in.
+  bool has_foreign_run() const { return shared_->runs && !is_built_in(*shared_->protocol); }
   /// Counts a run that this process executes outside the shared memory.
   void count_run() { ++shared_->begun; }
 
@@ -107,7 +110,7 @@ class Workplace {
  private:
   struct Shared {
     alignas(Run) std::byte run[sizeof(Run)];
-    std::atomic<bool> runs = false;
+    std::atomic<bool> runs = false, is_ending_run = false;
     std::atomic<std::uint32_t> begun = 0;
     std::atomic<std::int64_t> blamed = 0;
     std::atomic<std::int64_t> cpu_us = 0;

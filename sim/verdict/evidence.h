@@ -26,9 +26,15 @@ struct Server {
   bool is_spare = false;
   bool is_harmed = false;  // A fault removed it, or damaged or erased its disk.
   bool has_restarted = false;
-  bool is_addressed = false;    // Clients call a name that it shares, so they meet it by chance.
-  bool is_redundant = false;    // With `serving: any`, another instance serves in its place.
-  bool may_be_standby = false;  // It declines requests, and no key says whether it may.
+  bool is_addressed = false;  // Clients call a name that it shares, so they meet it by chance.
+  bool is_redundant = false;  // With `serving: any`, another instance serves in its place.
+  /// The calls that an instance has failed since it last served one, unless it is a stated standby.
+  struct Declined {
+    std::size_t calls = 0;
+    Time last = {};
+    bool has_served = false;
+    bool must_serve = false;  // A key says so.
+  } declined = {};
 };
 
 /// What follows from the record of disturbances and the promise.

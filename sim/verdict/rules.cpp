@@ -172,13 +172,19 @@ std::vector<Rule> rules_of_recovery() {
        fmt::format("A persistent action is not done {} after the recovery time.",
                    to_text(kWaitForSuccess))},
       {kRecovery, "stopped server", kFail, stopped_server,
-       "With `serving: all`, a server has stopped, although no fault removed or damaged it."},
+       fmt::format(
+           "With `serving: all`, a server has stopped, although no fault removed or damaged "
+           "it. Or, with `http`, an instance that must serve has failed its last {} calls, "
+           "and has never served or is still failing after the recovery time.",
+           kFew)},
       {kRecovery, "passive server", kUnknown, passive_server,
-       fmt::format("A server takes no part, and neither `serving` nor `workload.standbys` says "
-                   "whether it may. It has stopped, or it has declined the last call of a round. "
-                   "Or it has sent nothing after {} messages, or after the first request since its "
-                   "boot, and the messages of its peers change neither its disk nor its state.",
-                   kEnough)},
+       fmt::format(
+           "A server takes no part, and neither `serving` nor `workload.standbys` allows "
+           "that. It has stopped. Or, with `http`, it has failed all calls since the faults, "
+           "or its last {}. Or it has sent nothing after {} messages, or after the first "
+           "request since its boot, and the messages of its peers change neither its disk "
+           "nor its state.",
+           kFew, kEnough)},
       {kRecovery, "doubtful duty", kUnknown, doubtful_duty,
        "The audit ended with a failing duty that a design may explain: clients avoid the server, a "
        "client's operations are aborted, or not all servers ever served that kind. With `serving: "

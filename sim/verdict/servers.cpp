@@ -19,7 +19,14 @@ Found halted_server(const Case& c) {
 }
 
 Found stopped_server(const Case& c) {
-  return c.promise.serving == PromisedServers::kAll ? halted_server(c) : std::nullopt;
+  if (Found found = halted_server(c); found && c.promise.serving == PromisedServers::kAll)
+    return found;
+  return first_server(c, [&](NodeId, const Server& server) -> Found {
+    const auto& [calls, last, has_served, must_serve] = server.declined;
+    if (!must_serve || calls < kFew || (has_served && last <= c.due)) return std::nullopt;
+    return Finding{fmt::format("must serve, but has failed its last {} calls", calls),
+                   "a server does not serve any more"};
+  });
 }
 
 Found silent_server(const Case& c) {
@@ -39,19 +46,18 @@ Found silent_server(const Case& c) {
 }
 
 Found passive_server(const Case& c) {
-  if (c.promise.serving == PromisedServers::kAny) return std::nullopt;
-  Found found = halted_server(c);
-  if (!found) found = silent_server(c);
-  if (found) {
+  Found found = halted_server(c).or_else([&] { return silent_server(c); });
+  if (found && c.promise.serving != PromisedServers::kAny) {
     found->message += " (if that is correct, set `promise: { serving: any }`)";
     return found;
   }
-  if (!c.evidence.faults.persistent.empty()) return std::nullopt;
+  if (doubtful_duty(c) || avoided_server(c)) return std::nullopt;  // These say more.
   return first_server(c, [](NodeId, const Server& server) -> Found {
-    if (!server.may_be_standby) return std::nullopt;
-    return Finding{
-        "does not serve; name its service in `workload.standbys` if it is a standby, or else set "
-        "`standbys: none`"};
+    if (server.declined.calls == 0) return std::nullopt;
+    return Finding{server.declined.must_serve
+                       ? "does not serve yet, and the run ended too soon to tell whether it will"
+                       : "does not serve; name its service in `workload.standbys` if it is a "
+                         "standby, or else set `standbys: none`"};
   });
 }
 

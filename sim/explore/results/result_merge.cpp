@@ -80,7 +80,14 @@ ResultStore merge_results(const std::string& out, const std::vector<std::string>
   };
   if (out.empty()) return merge_into("");
   const os::Replacement replacement(out);
-  merge_into(replacement.draft());  // Closing it moves the log into the file.
+  try {
+    merge_into(replacement.draft());  // Closing it moves the log into the file.
+  } catch (const StoreWriteError& e) {
+    std::string message = e.what();
+    if (message.starts_with(replacement.draft()))
+      message.replace(0, replacement.draft().size(), out);
+    throw StoreWriteError(message);
+  }
   if (std::filesystem::exists(replacement.draft() + "-wal", none) || !replacement.commit())
     throw StoreWriteError(out + ": write failed");
   return open_part(out);

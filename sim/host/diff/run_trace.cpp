@@ -4,6 +4,7 @@
 
 #include <cstdlib>
 #include <span>
+#include <utility>
 
 namespace seedbed::host {
 
@@ -28,59 +29,51 @@ std::optional<std::uint64_t> common_events(const RunName& left, const RunName& r
   }
 }
 
-class TraceAround {
- public:
-  TraceAround(RunName& run, std::uint64_t event)
-      : child_(arguments_of({"run", "--digest", "--around", std::to_string(event)}, run.options,
-                            run.seed)),
-        states_(run.states) {
-    child_.read_line(skipped_lines);
-  }
-  bool next(std::string& line) {
-    while (child_.read_line(line)) {
-      if (!line.starts_with(kStateMark)) return true;
-      states_.push_back(line.substr(kStateMark.size()));
-    }
-    return false;
-  }
-  /// They follow the messages that the event sends.
-  void read_states() {
-    for (std::string line; states_.empty() && next(line) && !line.starts_with('#');) continue;
-  }
-
-  std::string skipped_lines;
-
- private:
-  ChildProcess child_;
-  std::vector<std::string>& states_;
-};
-
 }  // namespace
+
+RunTrace::RunTrace(const ScenarioOptions& options, std::uint64_t seed, std::uint64_t around)
+    : child_(arguments_of({"run", "--digest", "--around", std::to_string(around)}, options, seed)) {
+  if (std::string line; child_.read_line(line)) skipped_ = std::strtoull(line.c_str(), nullptr, 10);
+}
+
+bool RunTrace::next(std::string& line) {
+  while (child_.read_line(line)) {
+    if (!line.starts_with(kStateMark)) return true;
+    states_.push_back(line.substr(kStateMark.size()));
+  }
+  if (!std::exchange(has_ended_, true) && child_.wait() != 0)
+    throw TraceCutShort("a run has no end, and the traces agree as far as it came");
+  return false;
+}
+
+/// They follow the messages that the event sends.
+std::vector<std::string> RunTrace::states() {
+  std::string line;
+  try {
+    while (states_.empty() && next(line) && !line.starts_with('#')) continue;
+  } catch (const TraceCutShort&) {
+    return {};
+  }
+  return states_;
+}
 
 std::optional<Parting> find_parting(RunName& left, RunName& right) {
   const std::optional<std::uint64_t> common = common_events(left, right);
   if (!common) return std::nullopt;
   for (const std::uint64_t event : {*common, std::uint64_t{0}}) {
-    left.states = right.states = {};
-    TraceAround a(left, event), b(right, event);
+    RunTrace a(left.options, left.seed, event), b(right.options, right.seed, event);
     std::optional<Parting> parting = find_parting([&](std::string& line) { return a.next(line); },
                                                   [&](std::string& line) { return b.next(line); });
-    // Runs that are not deterministic may have parted earlier this time.
-    const std::uint64_t skipped = std::strtoull(a.skipped_lines.c_str(), nullptr, 10);
-    if (event > 0 && (a.skipped_lines != b.skipped_lines ||
-                      (parting && parting->last_event == 0 && skipped > 0)))
-      continue;
     if (!parting) break;
-    parting->line += skipped;
-    a.read_states();
-    b.read_states();
+    // Runs that are not deterministic may have parted earlier this time.
+    if (a.skipped() != b.skipped() || (parting->last_event == 0 && a.skipped() > 0)) continue;
+    parting->line += a.skipped();
+    left.states = a.states();
+    right.states = b.states();
     return parting;
   }
   return std::nullopt;
 }
-
-RunTrace::RunTrace(const ScenarioOptions& options, std::uint64_t seed)
-    : child_(arguments_of({"run", "--digest", "--trace", "-"}, options, seed)) {}
 
 std::vector<std::string> states_of(const Parting& parting, const std::string& line,
                                    const RunName& run) {

@@ -15,13 +15,28 @@
 
 namespace seedbed::host {
 
+/// A run has exceeded a limit or could not start, so its trace cannot be compared.
+class TraceCutShort : public RunAborted {
+ public:
+  using RunAborted::RunAborted;
+};
+
 class RunTrace {
  public:
-  RunTrace(const ScenarioOptions& options, std::uint64_t seed);
-  bool next(std::string& line) { return child_.read_line(line); }
+  /// It begins some time before the event `around`. A crash is its last line.
+  RunTrace(const ScenarioOptions& options, std::uint64_t seed, std::uint64_t around = 0);
+  /// Throws TraceCutShort.
+  bool next(std::string& line);
+  /// The number of lines before its first one.
+  std::uint64_t skipped() const { return skipped_; }
+  /// Returns what `run --state-after` prints for that event. It may skip lines of the trace.
+  std::vector<std::string> states();
 
  private:
   ChildProcess child_;
+  std::uint64_t skipped_ = 0;
+  bool has_ended_ = false;
+  std::vector<std::string> states_;
 };
 
 struct RunName {

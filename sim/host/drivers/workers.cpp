@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -67,11 +66,12 @@ RunRow Workers::compared(RunRow alone, const std::optional<Doubt>& doubt) {
     return row.check.empty() ? std::string("passes") : "fails " + row.check;
   };
   alone.ending = Ending::kFail;
-  alone.message = fmt::format(
-      "{} after other seeds in the same process, but {} alone: {}", end_of(*after_others),
-      same_end ? "has a different digest" : end_of(alone),
-      doubt->has_filled_memory ? "a memory leak has filled the process"
-                               : "state leaks between runs, for example through a static variable");
+  alone.message =
+      fmt::format("{} after other seeds in the same process, but {} alone: {}",
+                  end_of(*after_others), same_end ? "has a different digest" : end_of(alone),
+                  doubt->row.ending == Ending::kMemory
+                      ? "a memory leak has filled the process"
+                      : "state leaks between runs, for example through a static variable");
   alone.details.after = doubt->earlier_seeds;
   alone.check = kOutlivesCheck;
   alone.fingerprint = Violation{alone.check, {}, 0, {}, "", ""}.fingerprint();
@@ -228,8 +228,7 @@ bool Workers::receive(Worker& worker, const Found& found) {
 
 void Workers::bury(Worker& dead, const Found& found) {
   int status = 0;
-  rusage usage{};
-  wait4(dead.pid, &status, 0, &usage);
+  waitpid(dead.pid, &status, 0);
   dead.close_ends();
   dead.pid = -1;
   Worker worker = std::exchange(dead, Worker{});
@@ -250,11 +249,8 @@ void Workers::bury(Worker& dead, const Found& found) {
       dead.doubtful = std::move(worker.doubtful);
       ask_alone(dead, job);
     }
-  } else if (doubts_ && death.ending == Ending::kCrash) {
-    // Code and reserves take much of the address space, which is what the limit counts.
-    const auto resident = static_cast<std::uint64_t>(usage.ru_maxrss) << 10;
-    const bool is_full = limits_.memory != 0 && resident > limits_.memory / 4;
-    doubtful_.push_back({row_of(job, death), worker.seeds.text(), is_full});
+  } else if (doubts_ && (death.ending == Ending::kCrash || death.shape == "SIGSEGV")) {
+    doubtful_.push_back({row_of(job, death), worker.seeds.text()});
   } else {
     again_.push_back(job);  // what ran before in that process may have caused it
   }

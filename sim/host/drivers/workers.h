@@ -61,7 +61,6 @@ class Workers {
   struct Doubt {
     RunRow row;
     std::string earlier_seeds;
-    bool has_filled_memory = false;
   };
 
   static RunRow compared(RunRow alone, const std::optional<Doubt>& doubt);

@@ -118,7 +118,7 @@ class ServerRuntime final : public programs::ProgramRuntime {
     // The final commands begin with a round.
     evidence.has_unrecorded_success = journal.tests.has_passed_final_check;
     add_rounds(run, run.scenario().promise.serving == PromisedServers::kAny, evidence);
-    mark_possible_standbys(run, evidence);
+    count_declined_calls(run, evidence);
   }
   std::string doubt_about(const Run& run, std::string_view check) const override {
     return check == verdict::kHistory ? why_history_is_lost(run) : why_requests_miss(run, check);

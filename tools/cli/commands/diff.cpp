@@ -100,9 +100,16 @@ static int diff(const DiffOptions& options) {
   load_plugins(options.scenario.plugins);
   Side left = open_side(options.left, options.scenario);
   Side right = open_side(options.right, options.scenario);
-  const std::optional<Parting> parting = left.run && right.run
-                                             ? find_parting(*left.run, *right.run)
-                                             : find_parting(left.lines, right.lines);
+  std::optional<Parting> parting;
+  try {
+    parting = left.run && right.run ? find_parting(*left.run, *right.run)
+                                    : find_parting(left.lines, right.lines);
+  } catch (const TraceCutShort& e) {
+    const nlohmann::ordered_json json = {{"equal", nullptr}, {"unknown", e.what()}};
+    fmt::print(result_stream(), "{}\n",
+               options.json ? json.dump(2) : fmt::format("unknown: {}", e.what()));
+    return kUndecided;
+  }
   if (options.json) {
     fmt::print(result_stream(), "{}\n", diff_json(parting, left, right));
   } else if (!parting) {

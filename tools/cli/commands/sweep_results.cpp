@@ -36,8 +36,9 @@ int write_results(const ResultOptions& options, const ResultFiles& files, const 
                         std::ios::openmode mode = std::ios::out) {
     try {
       file.write(text, mode);
-    } catch (const std::runtime_error&) {
-      if (!unwritten) unwritten = std::current_exception();
+    } catch (const std::runtime_error& e) {
+      if (unwritten) print_diagnostic("{}\n", e.what());
+      else unwritten = std::current_exception();
     }
   };
   if (files.junit) save(files.junit, sweep_junit(report));

@@ -56,11 +56,12 @@ bool has_one_history(const ScenarioOptions& options, const std::string& after, s
     fmt::print(result_stream(), "seed {}: digests {} and {}\n", seed, first.digest, alone);
     print_first_difference({options, seed}, {options, seed});
   } else {
-    fmt::print(
-        result_stream(),
-        "seed {}: digest {} alone, but {} after seed {} in the same process: state leaks between "
-        "runs, for example through a static variable\n",
-        seed, first.digest, second, later.after);
+    fmt::print(result_stream(),
+               "seed {}: digest {} alone, but {} after seed {} in the same process: {}\n", seed,
+               first.digest, second, later.after,
+               breakdown.starts_with(name_of(Ending::kMemory))
+                   ? "memory leaks between runs"
+                   : "state leaks between runs, for example through a static variable");
     print_first_difference({options, seed}, {later, seed});
   }
   return false;

@@ -107,7 +107,6 @@ std::string remaining_parameters(const ScenarioOptions& options, const Scenario&
 
 int print_why(const WhyOptions& options, Run& simulation, const std::string& command,
               const std::string& shrunk) {
-  simulation.to_end();
   const auto scenario = initial_scenario(simulation);
   const bool has_ended = !options.event && breakdown_of(simulation) == nullptr;
   if (const Result result = has_ended ? judge(simulation) : Result{}; !result.servers.empty()) {
@@ -148,7 +147,12 @@ static int why(const WhyOptions& options) {
                          : repeat_command(options.scenario, seed, "shrink") + " -o small.yaml";
   return exit_code_or_throw(run_within_limits(options.scenario, [&](Workplace& place, bool) {
     tracer::TurnCache turns;  // The story repeats the run.
-    return print_why(options, place.begin(run.scenario), command, run.shrunk);
+    Run& simulation = place.begin(run.scenario);
+    simulation.to_end();
+    const auto death = death_at_teardown(limits_of(options.scenario, 1), place);
+    if (death && !options.event && !judge(simulation).first_violation)
+      throw RunAborted(fmt::format("{}: {}", name_of(death->ending), death->message));
+    return print_why(options, simulation, command, run.shrunk);
   }));
 }
 

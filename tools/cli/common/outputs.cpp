@@ -13,6 +13,7 @@ namespace seedbed::cli {
 
 void Output::write(std::string_view text, std::ios::openmode mode) const {
   if (is_stdout()) return fmt::print(result_stream(), "{}", text);
+  const IgnoredSigpipe ignored;  // Only the reader of stdout may end a command.
   if (destination_.kind == FileKind::kScenario && is_file()) {
     return write_file(path(), marked_as_generated(text));
   }

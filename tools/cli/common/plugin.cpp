@@ -43,6 +43,21 @@ void on_signal_in_load(int number) {
   fail_to_load("crashed with SIG", os::signal_name(number));
 }
 
+pid_t own_process = 0;
+
+/// Runs have processes of their own. But this one boots a server to learn the names of its fields
+/// and timers, and it runs the plugin's static destructors.
+void on_signal_outside_runs(int number) {
+  if (getpid() == own_process) {
+    for (const char* part : {"crashed with SIG", os::signal_name(number),
+                             ", probably in a plugin's constructor, `start`, `describe` or static "
+                             "destructor; run this command under gdb\n"})
+      (void)!write(STDERR_FILENO, part, std::strlen(part));
+  }
+  signal(number, SIG_DFL);
+  raise(number);
+}
+
 /// Before a plugin is loaded, and with null afterwards.
 void guard_load(const char* path) {
   static std::array<struct sigaction, kSignalsOfALoad.size()> before;
@@ -67,6 +82,8 @@ void guard_load(const char* path) {
     } else if (sigaction(kSignalsOfALoad[i], nullptr, &action) == 0 &&
                action.sa_handler == on_signal_in_load) {
       sigaction(kSignalsOfALoad[i], &before[i], nullptr);
+      if (before[i].sa_handler == SIG_DFL && kSignalsOfALoad[i] != SIGTRAP)
+        signal(kSignalsOfALoad[i], on_signal_outside_runs);
     }
   }
 }
@@ -74,6 +91,7 @@ void guard_load(const char* path) {
 }  // namespace
 
 void report_plugins_that_crash() {
+  own_process = getpid();
   on_plugin_load(guard_load);
   std::atexit([] {
     if (plugin_being_loaded != nullptr) fail_to_load("called exit", "");

@@ -93,14 +93,24 @@ void print_trace_around(Run& run, std::uint64_t event) {
   run.observe(&skipped);
   run_until_event(run, event - std::min(event, kEventsForCauses));
   fmt::print(result_stream(), "{}\n", skipped.lines);
-  const bool may_crash = !loaded_plugins().empty();
+  // A process that dies must leave only whole lines.
+  const std::size_t most_held = loaded_plugins().empty() ? 1 << 14 : 0;
+  std::string held;
+  const auto flush = [&] {
+    std::fwrite(held.data(), 1, held.size(), result_stream());
+    std::fflush(result_stream());
+    held.clear();
+  };
+  flush();
   TextTrace trace(run.world().names(), [&](std::string_view line) {
-    std::fwrite(line.data(), 1, line.size(), result_stream());
-    if (may_crash) std::fflush(result_stream());
+    if (held.append(line).size() > most_held) flush();
   });
   run.observe(&trace);
-  print_states_after(run, event, host::kStateMark);
+  run_until_event(run, event);
+  flush();
+  if (event > 0) print_states_after(run, event, host::kStateMark);
   run.to_end();
+  flush();
   run.observe(nullptr);
 }
 

@@ -106,7 +106,22 @@ int tell_death(const RunOptions& options, const LoadedRun& loaded, const Death& 
     fmt::print(result_stream(), "{}  {}: {}\n", styled(Verdict::kFail, "FAIL"),
                name_of(death.ending), message);
   }
+  if (!options.json && !options.quiet) {
+    const std::uint64_t seed = loaded.scenario->world.seed;
+    fmt::print(result_stream(), "replay: {}\n", repeat_command(options.scenario, seed));
+    if (death.ending == Ending::kCrash)
+      fmt::print(result_stream(), "debug:  {}\n", debug_command(options.scenario, seed, 0));
+  }
+  for (const Output& file : {loaded.files.history, loaded.files.report}) {
+    if (file)
+      print_diagnostic("note: {} is not written, because the run has no end\n", file.path());
+  }
   return kNotAsExpected;
+}
+
+void require_teardown(const ScenarioOptions& options, Workplace& place, std::string_view whose) {
+  if (const auto death = death_at_teardown(limits_of(options, 1), place))
+    throw RunAborted(fmt::format("{}{}: {}", whose, name_of(death->ending), death->message));
 }
 
 /// Repeats the seeds of --after as a sweep runs them.
@@ -119,6 +134,7 @@ void run_earlier_seeds(const ScenarioOptions& options, const Scenario& own, Work
     scenario->world.seed = seed;
     Run& run = place.begin(scenario);
     run.to_end();
+    require_teardown(options, place, fmt::format("the earlier seed {}: ", seed));
     return row_of({seed, 0}, judge(run));
   };
   const SeedList seeds(options.after);
@@ -128,6 +144,19 @@ void run_earlier_seeds(const ScenarioOptions& options, const Scenario& own, Work
       else run_with_tiny_worlds(*written, source->pinned(), first + i, place, run_seed);
     }
   }
+}
+
+/// The process that has died has printed all of the trace. A crash belongs to it, but a limit does
+/// not, because it depends on the host.
+int finish_trace(const RunOptions& options, Run& run) {
+  if (!options.around) return kUndecided;
+  run.to_end();
+  const Violation* const end = breakdown_of(run);
+  if (end == nullptr) return kUndecided;
+  if (end->check != name_of(Ending::kCrash))
+    return print_diagnostic("{}\n", breakdown_text(*end)), kUndecided;
+  fmt::print(result_stream(), "{}\n", breakdown_text(*end));
+  return kAsExpected;
 }
 
 /// How one process runs the scenario.
@@ -142,16 +171,19 @@ enum { kSlowStreams = 100, kUnfinishedStreams };
 
 /// Prints the verdict, and then writes the other outputs. If one fails, the others still follow.
 void report(const RunOptions& options, const LoadedRun& loaded, Run& run, const Result& result,
-            const RunCosts& costs, Streamed streamed, const Attempt& attempt,
+            const RunCosts& costs, const Streamed& streamed, const Attempt& attempt,
             const std::function<std::string()>& page) {
   const PostponedSigpipe postponed;
+  std::string errors = streamed.errors;
   const auto write = [&](const char* name, const std::function<void()>& output) {
     begin_output(name);
     try {
       output();
-      std::fflush(result_stream());
-    } catch (const std::runtime_error&) {
-      if (!streamed.error) streamed.error = std::current_exception();
+      if (std::fflush(result_stream()) != 0) throw LostResult(not_written("stdout"));
+    } catch (const std::system_error& e) {
+      errors += fmt::format("{}: write failed: {}\n", name, e.code().message());
+    } catch (const std::runtime_error& e) {
+      errors += fmt::format("{}\n", e.what());
     }
   };
   write("stdout", [&] {
@@ -160,7 +192,7 @@ void report(const RunOptions& options, const LoadedRun& loaded, Run& run, const 
   const RunFiles& files = loaded.files;
   if (files.history) write("--history", [&] { files.history.write(recorded_history(run)); });
   if (files.report) write("--report", [&] { files.report.write(page()); });
-  if (streamed.error) std::rethrow_exception(streamed.error);
+  if (!errors.empty()) throw LostResult(errors.substr(0, errors.size() - 1));
   if (!attempt.lacks_streams || breakdown_of(run) != nullptr) return;
   files.trace.discard();
   throw LostResult(
@@ -183,7 +215,7 @@ int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& plac
   Run& simulation = place.begin(scenario);
   if (options.state_after) return print_states_after(simulation, *options.state_after), kAsExpected;
   if (options.line_hashes || options.around) {
-    if (attempt.is_repeated) return kNotAsExpected;  // The first process has printed all there is.
+    if (attempt.is_repeated) return finish_trace(options, simulation);
     options.around ? print_trace_around(simulation, *options.around)
                    : print_line_hashes(simulation);
     return kAsExpected;
@@ -195,7 +227,9 @@ int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& plac
                          : detail::runtime_search(*scenario).watch(simulation, experiments);
   const Streamed streamed = run_streaming(options, files, simulation, costs, attempt.is_repeated);
   if (options.digest_only) {
-    if (streamed.error) std::rethrow_exception(streamed.error);
+    if (const std::string& all = streamed.errors; !all.empty())
+      throw LostResult(all.substr(0, all.size() - 1));
+    if (simulation.violations().empty()) require_teardown(options.scenario, place, "");
     return print_digest(simulation, options);
   }
   const auto judging = std::chrono::steady_clock::now();
@@ -209,9 +243,9 @@ int run_here(const RunOptions& options, const LoadedRun& loaded, Workplace& plac
     const std::chrono::duration<double> used(static_cast<double>(std::clock() - began) /
                                              CLOCKS_PER_SEC);
     const bool is_slow = limits.timeout.count() != 0 && used >= limits.timeout;
-    if (is_slow) return streamed.error ? kUnfinishedStreams : kSlowStreams;
+    if (is_slow) return streamed.errors.empty() ? kSlowStreams : kUnfinishedStreams;
   }
-  if (!is_built_in(*scenario->protocol) && !attempt.is_repeated && !is_in_process(options)) {
+  if (!result.first_violation) {  // Otherwise that comes first.
     if (const auto death = death_at_teardown(limits, place))
       return tell_death(options, loaded, *death);
   }
@@ -262,6 +296,11 @@ int run_limited(const RunOptions& options, const LoadedRun& loaded) {
   if (first.exit_code ? *first.exit_code < kSlowStreams : first.death.output != nullptr)
     return conclude(options, loaded, first);
   const Attempt plain = {.lacks_streams = first.exit_code != kSlowStreams};
+  const Output& trace = loaded.files.trace;
+  if (!first.exit_code && trace.is_file()) {
+    trace.discard();
+    print_diagnostic("note: {} is not written, because its run has no end\n", trace.path());
+  }
   return conclude(options, loaded, run_with(without_streams(options), plain));
 }
 

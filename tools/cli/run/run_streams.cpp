@@ -10,6 +10,7 @@
 #include "tools/cli/common/command.h"
 #include "tools/cli/common/core_files.h"
 #include "tools/cli/text/run_progress.h"
+#include "tools/cli/text/streams.h"
 #include "tools/cli/text/syscall_logs.h"
 
 namespace seedbed::cli {
@@ -66,6 +67,8 @@ Streamed run_streaming(const RunOptions& options, const RunFiles& files, Run& ru
   const auto flush = may_crash ? OutputFile::Flush::kEachLine : OutputFile::Flush::kWhenFull;
   // The process that ran this before has written to stdout all that there is.
   const bool wanted = to && has_streams(options) && !(repeated && to.is_stdout());
+  std::optional<IgnoredSigpipe> ignored;  // Only the reader of stdout may end a command.
+  if (wanted && !to.is_stdout()) ignored.emplace();
   std::unique_ptr<OutputFile> file;
   const auto write = [&](std::string_view text) { file->write(text); };
   std::optional<TextTrace> trace;
@@ -94,15 +97,15 @@ Streamed run_streaming(const RunOptions& options, const RunFiles& files, Run& ru
   // The process that ran this before may have made the copies, which are never overwritten.
   run_copying_data(repeated ? DataOptions{} : options.data, run, costs);
   run.observe(nullptr);
-  Streamed streamed = {cores ? cores->lines() : "", nullptr};
-  try {
-    if (spans) spans->close();
-    if (file) file->close();
-    if (logs) logs->close();
-    if (syscalls) syscalls->close();
-  } catch (const LostResult&) {
-    streamed.error = std::current_exception();
-  }
+  Streamed streamed = {cores ? cores->lines() : "", ""};
+  const auto close = [&](auto& output) {
+    try {
+      if (output) output->close();
+    } catch (const LostResult& e) {
+      streamed.errors += fmt::format("{}\n", e.what());
+    }
+  };
+  close(spans), close(file), close(logs), close(syscalls);
   return streamed;
 }
 

@@ -2,7 +2,6 @@
 // calls and data of real programs.
 #pragma once
 
-#include <exception>
 #include <string>
 
 #include "sim/host/run_costs.h"
@@ -15,8 +14,8 @@ bool has_streams(const RunOptions& options);
 RunOptions without_streams(RunOptions options);
 
 struct Streamed {
-  std::string cores;         // The lines about core files.
-  std::exception_ptr error;  // That of an output which could not be written.
+  std::string cores;   // The lines about core files.
+  std::string errors;  // A line for each output that could not be written.
 };
 /// Runs it to its end, and writes those outputs meanwhile.
 Streamed run_streaming(const RunOptions& options, const RunFiles& files, Run& run,

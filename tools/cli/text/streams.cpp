@@ -39,11 +39,15 @@ void reserve_result_stream() {
 }
 
 void write_diagnostic(std::string_view text) noexcept {
-  const PostponedSigpipe postponed;
-  const bool was_pending = is_sigpipe_pending();
-  if (std::fwrite(text.data(), 1, text.size(), stderr) == text.size()) return;
+  const IgnoredSigpipe ignored;
+  std::fwrite(text.data(), 1, text.size(), stderr);
+}
+
+IgnoredSigpipe::IgnoredSigpipe() : was_pending_(is_sigpipe_pending()) {}
+
+IgnoredSigpipe::~IgnoredSigpipe() {
   const sigset_t set = only_sigpipe();
-  if (int number = 0; !was_pending && is_sigpipe_pending()) sigwait(&set, &number);
+  if (int number = 0; !was_pending_ && is_sigpipe_pending()) sigwait(&set, &number);
 }
 
 PostponedSigpipe::PostponedSigpipe() {

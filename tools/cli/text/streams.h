@@ -37,4 +37,17 @@ class PostponedSigpipe {
   sigset_t before_{};
 };
 
+/// The same, but the signal is dropped.
+class IgnoredSigpipe {
+ public:
+  IgnoredSigpipe();
+  ~IgnoredSigpipe();
+  IgnoredSigpipe(const IgnoredSigpipe&) = delete;
+  IgnoredSigpipe& operator=(const IgnoredSigpipe&) = delete;
+
+ private:
+  PostponedSigpipe postponed_;
+  bool was_pending_;
+};
+
 }  // namespace seedbed::cli

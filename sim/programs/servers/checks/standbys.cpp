@@ -19,22 +19,43 @@ std::optional<bool> is_stated_standby(const Run& run, NodeId server) {
   return standbys ? std::optional(std::ranges::count(*standbys, server) > 0) : std::nullopt;
 }
 
-void mark_possible_standbys(const Run& run, verdict::Evidence& evidence) {
-  const Scenario& scenario = run.scenario();
-  if (scenario.workload->suite->standbys || scenario.promise.serving) return;
+void count_declined_calls(const Run& run, verdict::Evidence& evidence) {
+  constexpr Duration kPatience = 1_s;
   const auto traffic = server_journal(run.world()).shared_traffic;
-  std::map<NodeId, bool> refuses, is_unavailable;
-  for (const auto& [id, connect] : traffic->connects) {
-    if (connect.sent_at >= evidence.faults.end && connect.ended_at != Time::never())
-      refuses[connect.callee] = !connect.is_accepted;
-  }
+  std::map<NodeId, Time> served_at;
+  std::multimap<NodeId, Time> failed_at;
+  std::set<NodeId> decoded;
+  const auto add = [&](NodeId callee, Time at, bool is_served) {
+    if (is_served) served_at[callee] = std::max(served_at[callee], at);
+    else if (at >= evidence.faults.end) failed_at.emplace(callee, at);
+  };
   for (const traffic::Exchange& e : traffic->exchanges()) {
-    if (e.sent_at >= evidence.faults.end && e.received_at)
-      is_unavailable[e.callee] = e.status == "503";
+    decoded.insert(e.callee);
+    if (e.answered_at || (e.is_http() && e.sent_at + kPatience < evidence.now))
+      add(e.callee, e.sent_at, e.answered_at && !e.is_server_error());
   }
-  for (NodeId n{1}; n.value <= evidence.servers.size(); ++n.value) {
-    const bool has_peers = run.world().names()(n) != service_at(run, n);
-    evidence.servers[n.value - 1].may_be_standby = has_peers && (refuses[n] || is_unavailable[n]);
+  for (const auto& [id, connect] : traffic->connects) {
+    if (connect.ended_at != Time::never() &&
+        !(connect.is_accepted && decoded.contains(connect.callee)))
+      add(connect.callee, connect.sent_at, connect.is_accepted);
+  }
+  const std::optional<PromisedServers> serving = run.scenario().promise.serving;
+  for (const auto& [n, at] : failed_at) {
+    const auto served = served_at.find(n);
+    const std::optional<bool> is_standby = is_stated_standby(run, n);
+    if (n.value > evidence.servers.size() || run.world().names()(n) == service_at(run, n) ||
+        is_standby.value_or(serving == PromisedServers::kAny) ||
+        (served != served_at.end() && served->second >= at))
+      continue;
+    verdict::Server::Declined& declined = evidence.servers[n.value - 1].declined;
+    declined = {declined.calls + 1, std::max(declined.last, at), served != served_at.end(),
+                is_standby.has_value() || serving == PromisedServers::kAll};
+  }
+  // One that has served since the faults may fail a few calls.
+  for (const auto& [n, at] : served_at) {
+    if (n.value > evidence.servers.size() || at < evidence.faults.end) continue;
+    if (auto& declined = evidence.servers[n.value - 1].declined; declined.calls < verdict::kFew)
+      declined = {};
   }
 }
 

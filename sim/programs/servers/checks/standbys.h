@@ -13,8 +13,8 @@ namespace seedbed::servers {
 
 /// Returns whether `workload.standbys` names the server, or nothing without that key.
 std::optional<bool> is_stated_standby(const Run& run, NodeId server);
-/// Without that key, marks each instance that has declined its last call after the faults.
-void mark_possible_standbys(const Run& run, verdict::Evidence& evidence);
+/// Fills in Server::declined for the instances of each service that has several.
+void count_declined_calls(const Run& run, verdict::Evidence& evidence);
 
 /// It is `never` for a run without faults.
 Time time_of_first_fault(const Run& run);

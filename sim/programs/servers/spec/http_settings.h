@@ -67,7 +67,7 @@ struct HttpSettings {
                   "`none` (default: a redirect to a page of `login`)");
     declare_words(p, "standbys", standbys, WordList::kTexts,
                   "services of which one serving instance is enough, or `none` "
-                  "(default: inferred from who served before the faults)");
+                  "(default: an instance that does not serve makes the result unknown)");
     declare_words(p, "identifier_field", identifier_field, WordList::kTexts,
                   "fields or headers of a call to a stub that hold the identifier, or `path` "
                   "(default: any part of the call)");
