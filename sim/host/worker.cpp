@@ -18,7 +18,6 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/os/platform.h"
-#include "sim/base/sanitizers.h"
 #include "sim/base/text.h"
 #include "sim/host/process_state.h"
 #include "sim/host/result_descriptor.h"
@@ -97,7 +96,10 @@ void set_up_child(const WorkerLimits& limits) {
   if (limits.memory > 0) limit(RLIMIT_AS, limits.memory);
   std::set_new_handler(out_of_memory);
   errno = 0;
-  if (limits.memory > 0 && !detail::has_address_sanitizer()) signal(SIGSEGV, on_segmentation_fault);
+  // The tracer and the sanitizers need their own handlers, which take the signal's details.
+  struct sigaction now = {};
+  sigaction(SIGSEGV, nullptr, &now);
+  if (limits.memory > 0 && (now.sa_flags & SA_SIGINFO) == 0) signal(SIGSEGV, on_segmentation_fault);
 }
 
 /// Terminates the process with SIGPROF when the run or a single event exceeds its CPU time limit.

@@ -172,10 +172,11 @@ TEST_F(ProtectedFiles, AGeneratedScenarioIsKeptOnceItIsEdited) {
 
 TEST_F(ProtectedFiles, DevicesPipesAndStdoutWork) {
   EXPECT_EQ(call("run s.yaml --history /dev/null --trace /dev/null --report /dev/null").code, 0);
-  EXPECT_THAT(call("run s.yaml --quiet --history /dev/stdout | cat").out, StartsWith("{:index 0"));
+  EXPECT_THAT(call("run s.yaml --quiet --history /dev/stdout | cat").out,
+              StartsWith("PASS\n{:index 0"));
   put("log", "before\n");
   EXPECT_EQ(call("run s.yaml --quiet --history /dev/stdout >> log").code, 0);
-  EXPECT_THAT(slurp(folder_ / "log"), StartsWith("before\n{:index 0"));
+  EXPECT_THAT(slurp(folder_ / "log"), StartsWith("before\nPASS\n{:index 0"));
   EXPECT_THAT(call("run s.yaml --trace -").out, StartsWith("#1 "));
   for (const std::string out : {"-", "/dev/stdout | cat"}) {
     EXPECT_THAT(call("shrink bug.yaml -j1 --runs 1 -o " + out).out, StartsWith("name: "));

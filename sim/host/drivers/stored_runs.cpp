@@ -122,6 +122,25 @@ class Durations {
   std::uint64_t runs_ = 0, sum_us_ = 0, longest_us_ = 0;
 };
 
+struct Stock {
+  std::vector<Job> finished;  // They are sorted.
+  std::map<Job, RunRow> provisional;
+};
+
+/// Passes on the rows that need no second run. A search deals its experiments again, so it cannot
+/// repeat any.
+Stock take_stock(ResultStore& store, const std::function<void(const RunRow&)>& take) {
+  Stock stock;
+  store.each([&](const RunRow& row) {
+    if (is_provisional(row) && store.header().scenarios[row.job.scenario].journal.table.empty())
+      return void(stock.provisional.emplace(row.job, row));
+    stock.finished.push_back(row.job);
+    take(row);
+  });
+  std::sort(stock.finished.begin(), stock.finished.end());
+  return stock;
+}
+
 }  // namespace
 
 SeedRange seeds_of(const SweepOptions& options) {
@@ -171,16 +190,7 @@ Completed complete(ResultStore& store, Workers& workers, const SweepOptions& opt
     ++done;
     failures += is_failure(row.ending) && !store.header().scenarios[row.job.scenario].accepts(row);
   };
-  // A search deals its experiments again, so it cannot repeat a run.
-  std::map<Job, RunRow> provisional;
-  std::vector<Job> finished;
-  store.each([&](const RunRow& row) {
-    if (is_provisional(row) && store.header().scenarios[row.job.scenario].journal.table.empty())
-      return void(provisional.emplace(row.job, row));
-    finished.push_back(row.job);
-    count(row);
-  });
-  std::sort(finished.begin(), finished.end());
+  auto [finished, provisional] = take_stock(store, count);
   const std::uint64_t done_before = done;
   const std::uint64_t failures_before = failures;
 

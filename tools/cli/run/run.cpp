@@ -62,8 +62,6 @@ RunFiles open_run_files(Outputs& outputs, const RunOptions& options, const Scena
           open_syscalls(outputs, options.syscalls, scenario)};
 }
 
-bool is_in_process(const RunOptions& options) { return options.in_process || options.break_at; }
-
 /// Runs the same again in a fresh process, which must find the same digest.
 void verify_digest(const RunOptions& options, const Result& result) {
   const std::string again = replay_in_fresh_process(options.scenario, result.seed).digest;
@@ -305,13 +303,16 @@ int run_limited(const RunOptions& options, const LoadedRun& loaded) {
 }
 
 int run_loaded(const RunOptions& options, LoadedRun loaded) {
-  if (is_in_process(options)) {
+  const auto run_it = [&] {
+    if (!options.in_process && !options.break_at) return run_limited(options, loaded);
     Workplace place;
-    return cli::exit_code_of([&] { return run_here(options, loaded, place, {}); });
-  }
+    return run_here(options, loaded, place, {});
+  };
+  // A debugger stops the run, and its user then reads the trace so far.
+  if (options.break_at) return cli::exit_code_of(run_it);
   return Output(loaded.files.trace).replace_with([&](const Output& draft) {
     loaded.files.trace = draft;
-    return cli::exit_code_of([&] { return run_limited(options, loaded); });
+    return cli::exit_code_of(run_it);
   });
 }
 

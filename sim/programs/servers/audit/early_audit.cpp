@@ -1,9 +1,10 @@
 #include "sim/programs/servers/audit/early_audit.h"
 
 #include "sim/audit/auditor.h"
+#include "sim/programs/servers/audit/boot.h"
 #include "sim/programs/servers/audit/episode_audits.h"
 #include "sim/programs/servers/audit/replica_audit.h"
-#include "sim/programs/servers/checks/boot.h"
+#include "sim/programs/servers/checks/audited.h"
 #include "sim/programs/servers/spec/commands.h"
 #include "sim/run/evaluation/checks.h"
 #include "sim/workload/client_timers.h"

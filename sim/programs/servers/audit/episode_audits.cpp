@@ -6,6 +6,7 @@
 #include "sim/programs/servers/audit/early_audit.h"
 #include "sim/programs/servers/audit/phases.h"
 #include "sim/programs/servers/audit/survival_audit.h"
+#include "sim/programs/servers/checks/audited.h"
 #include "sim/programs/servers/checks/retry_storms.h"
 #include "sim/programs/servers/checks/server_checks.h"
 #include "sim/programs/servers/spec/commands.h"
@@ -136,12 +137,6 @@ bool has_targets(const Scenario& s) {
 bool can_resume_clients(const Run& run) {
   const History& history = run.world().history();
   return !run.extension().unloaded_at && history.completions() == history.invocations();
-}
-
-bool can_repeat_workload(const Scenario& s) {
-  if (!s.workload) return true;
-  if (!s.workload->listed.empty() || s.workload->operations) return false;
-  return !s.workload->suite || !s.workload->suite->has(TestCommand::Kind::kSingletonDriver);
 }
 
 bool can_pause_for_audits(const Scenario& s, const ServerJournal& journal) {

@@ -32,8 +32,6 @@ Verdict verdict_of_audit(const std::vector<CheckResult>& checks);
 bool has_targets(const Scenario& scenario);
 /// Clients that have reduced their load, or that still wait for a response, cannot begin again.
 bool can_resume_clients(const Run& run);
-/// Whether the scenario lets its workload stop for an audit, and go on afterwards.
-bool can_repeat_workload(const Scenario& scenario);
 /// Whether such stops would change nothing else that the scenario asks for.
 bool can_pause_for_audits(const Scenario& scenario, const ServerJournal& journal);
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <span>
 
+#include "sim/programs/servers/audit/boot.h"
 #include "sim/programs/servers/audit/control_runs.h"
 #include "sim/programs/servers/audit/episode_audits.h"
-#include "sim/programs/servers/checks/boot.h"
 #include "sim/programs/servers/checks/leaks.h"
 #include "sim/programs/servers/spec/commands.h"
 #include "sim/run/evaluation/recovery.h"

@@ -7,6 +7,7 @@
 
 #include "sim/audit/auditor.h"
 #include "sim/programs/os/costs.h"
+#include "sim/programs/servers/audit/boot.h"
 #include "sim/programs/servers/audit/control_runs.h"
 #include "sim/programs/servers/audit/episode_audits.h"
 #include "sim/programs/servers/audit/episodes.h"
@@ -15,7 +16,6 @@
 #include "sim/programs/servers/audit/survival_audit.h"
 #include "sim/programs/servers/checks/activity.h"
 #include "sim/programs/servers/checks/application_case.h"
-#include "sim/programs/servers/checks/boot.h"
 #include "sim/programs/servers/checks/own_tests.h"
 #include "sim/programs/servers/checks/single_test.h"
 #include "sim/programs/servers/node/server_journal.h"

@@ -5,6 +5,7 @@
 
 #include "sim/audit/auditor.h"
 #include "sim/interfaces/adapter.h"
+#include "sim/programs/servers/checks/audited.h"
 #include "sim/programs/servers/node/parameters.h"
 #include "sim/programs/servers/spec/commands.h"
 #include "sim/programs/verdict/program_rules.h"
@@ -16,10 +17,6 @@
 namespace seedbed::servers {
 
 namespace {
-
-bool is_set_or_counter(const Scenario& s) {
-  return s.workload->kind == &kSetWorkload || s.workload->kind == &kCounterWorkload;
-}
 
 std::string why_members_are_not_asked(const Run& run) {
   const Scenario& s = run.scenario();
@@ -230,17 +227,6 @@ class MemberInquiry {
 };
 
 }  // namespace
-
-bool has_replicas(const Scenario& s) {
-  if (!s.workload) return false;
-  const Workload* const kind = s.workload->kind;
-  const std::size_t servers =
-      s.workload->servers.empty() ? s.servers() : s.workload->servers.size();
-  return servers > 1 && (is_set_or_counter(s) || kind == &kKvWorkload || kind == &kBankWorkload ||
-                         kind == &kBroadcastWorkload);
-}
-
-bool has_view(const Scenario& s) { return bool(bind_parameters<Parameters>(s.parameters).view); }
 
 void advance_replica_audit(Run& run, ServerJournal& journal) {
   if (run.world().now() < run.scenario().final_reads_at() ||

@@ -16,10 +16,6 @@
 
 namespace seedbed::servers {
 
-/// Whether the scenario has several servers with data that the audit knows how to compare.
-bool has_replicas(const Scenario& scenario);
-bool has_view(const Scenario& scenario);
-
 /// Call it after each event.
 void advance_replica_audit(Run& run, ServerJournal& journal);
 /// Asks the members once, before the final reads are due. Call it after each event, until it

@@ -37,12 +37,6 @@ bool is_working_member(const Run& run, const ServerJournal& journal,
   return !record.has_damaged_data(n) || journal.of(n).last_served > journal.of(n).started_at;
 }
 
-std::string names_of(const Run& run, std::span<const NodeId> nodes) {
-  std::vector<std::string> names;
-  for (const NodeId n : nodes) names.push_back(run.world().names()(n));
-  return fmt::to_string(fmt::join(names, " and "));
-}
-
 }  // namespace
 
 bool audits_survival(const Scenario& s) {
@@ -125,18 +119,6 @@ void advance_survival_audit(Run& run, ServerJournal& journal) {
   state.is_decided = true;
   if (!members.empty() && verdict_of_audit(detail::checks_so_far(run)) == Verdict::kPass)
     take_away(run, journal, members);
-}
-
-std::string note_on_absent_members(const Run& run) {
-  const SurvivalAudit state = server_journal(run.world()).cluster.survival;
-  if (!state.away) return "";
-  const verdict::Disturbance fault = detail::disturbances_of(run).faults.at(*state.away);
-  return fmt::format("to test `promise.survives`, the audit took {} away at {}{}",
-                     names_of(run, fault.nodes), verdict::rounded_text(fault.from - Time{}),
-                     state.needed.empty()
-                         ? ""
-                         : fmt::format(", so that the cluster needed {}, which a fault had hit",
-                                       names_of(run, state.needed)));
 }
 
 }  // namespace seedbed::servers

@@ -26,7 +26,4 @@ void bring_back(Run& run, ServerJournal& journal);
 /// Does all that for a run without audited episodes. Call it after each event.
 void advance_survival_audit(Run& run, ServerJournal& journal);
 
-/// Returns "the audit had taken n1 away, ...", or "" if no member is away.
-std::string note_on_absent_members(const Run& run);
-
 }  // namespace seedbed::servers

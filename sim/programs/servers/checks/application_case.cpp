@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/programs/servers/audit/episode_audits.h"
+#include "sim/programs/servers/checks/audited.h"
 #include "sim/programs/servers/checks/cluster_checks.h"
 #include "sim/programs/servers/checks/request_operations.h"
 #include "sim/programs/servers/checks/request_results.h"

@@ -5,8 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/programs/servers/audit/replica_audit.h"
-#include "sim/programs/servers/audit/survival_audit.h"
+#include "sim/programs/servers/checks/audited.h"
 #include "sim/programs/servers/checks/outage_log.h"
 #include "sim/programs/servers/faults/server_faults.h"
 #include "sim/programs/servers/node/parameters.h"

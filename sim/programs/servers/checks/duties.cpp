@@ -6,12 +6,12 @@
 
 #include "sim/programs/servers/checks/application_case.h"
 #include "sim/programs/servers/checks/cluster_checks.h"
+#include "sim/programs/servers/checks/race_checks.h"
 #include "sim/programs/servers/checks/retry_storms.h"
 #include "sim/programs/servers/checks/server_checks.h"
 #include "sim/programs/servers/checks/server_errors.h"
 #include "sim/programs/servers/checks/waivers.h"
 #include "sim/programs/servers/faults/server_faults.h"
-#include "sim/programs/servers/races/race_checks.h"
 #include "sim/programs/servers/spec/commands.h"
 #include "sim/programs/verdict/program_rules.h"
 #include "sim/protocol/declared_actions.h"

@@ -75,7 +75,7 @@ struct ServerRecord {
   bool has_exited() const { return !exits.empty() && exits.back().start == starts; }
 };
 
-/// sim/programs/servers/checks/boot.h describes how the boot of an application ends.
+/// sim/programs/servers/audit/boot.h describes how the boot of an application ends.
 struct BootState {
   struct Failure {
     NodeId node;

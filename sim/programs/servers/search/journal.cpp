@@ -13,6 +13,7 @@
 #include "sim/chaos/fault_effects.h"
 #include "sim/programs/os/libdw.h"
 #include "sim/programs/servers/audit/episode_audits.h"
+#include "sim/programs/servers/checks/audited.h"
 #include "sim/programs/servers/search/conditions.h"
 #include "sim/programs/servers/search/point.h"
 #include "sim/programs/servers/search/schedule_rows.h"

@@ -1,4 +1,4 @@
-#include "sim/programs/servers/checks/boot.h"
+#include "sim/programs/servers/audit/boot.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

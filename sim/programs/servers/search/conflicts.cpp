@@ -1,4 +1,4 @@
-#include "sim/programs/servers/races/conflicts.h"
+#include "sim/programs/servers/search/conflicts.h"
 
 #include <algorithm>
 #include <map>

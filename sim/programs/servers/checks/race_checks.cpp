@@ -1,4 +1,4 @@
-#include "sim/programs/servers/races/race_checks.h"
+#include "sim/programs/servers/checks/race_checks.h"
 
 #include <fmt/format.h>
 
