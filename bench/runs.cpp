@@ -182,7 +182,7 @@ void add_runs(Suite& suite) {
     figure.wanted.push_back({Wanted::Kind::kOfBare, 0.33});
   };
   for (const Protocol* protocol : all_protocols()) {
-    if (protocol->traits.costly_runs) continue;
+    if (protocol->real_programs) continue;
     add_speed(suite, "protocol " + std::string(protocol->name),
               [protocol] { return quiet(*protocol); }, {}, add_raft);
   }
