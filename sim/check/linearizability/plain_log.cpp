@@ -37,10 +37,8 @@ class LogOrder {
     if (limit_ > calls_.size()) return fail();
     entries_.resize(limit_);
     if (!place_told() || !place_seen()) return failed_ && !guessed_ ? fail() : std::nullopt;
-    narrow();
-    for (const Entry& e : entries_) {
-      if (e.from >= e.until) return guessed_ ? std::nullopt : fail();
-    }
+    if (!narrow(!guessed_)) return fail();
+    if (guessed_ && !narrow(true)) return std::nullopt;
     return replay(meter);
   }
 
@@ -128,7 +126,8 @@ class LogOrder {
     return true;
   }
 
-  void narrow() {
+  /// Whether each entry has a time. Without the appends that never returned, it rests on no guess.
+  bool narrow(bool with_lost) {
     std::vector<std::uint64_t> read_until(limit_, kNever);
     for (const Call<Act>& call : calls_) {
       if (is_append(call) || call.returned == kNever) continue;
@@ -141,12 +140,16 @@ class LogOrder {
       }
     }
     std::uint64_t from = 0;
-    for (Entry& e : entries_) from = e.from = std::max({from, e.from, calls_[e.append].invoked});
+    for (Entry& e : entries_) {
+      const Call<Act>& append = calls_[e.append];
+      from = e.from = std::max({from, e.from, with_lost || tells(append) ? append.invoked : 0});
+    }
     std::uint64_t until = kNever;
     for (std::size_t at = limit_; at-- > 0;) {
       Entry& e = entries_[at];
       until = e.until = std::min({until, calls_[e.append].returned, read_until[at]});
     }
+    return std::ranges::all_of(entries_, [](const Entry& e) { return e.from < e.until; });
   }
 
   /// Who found nothing, then the append, then who saw it, at the earliest time for each.

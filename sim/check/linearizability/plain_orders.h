@@ -31,6 +31,9 @@ std::optional<Linearization<Counter::State>> plain_order(const Counter& model,
                                                          Meter& meter);
 /// Searches after deciding from the reads which of the calls without a return took effect.
 PlainOrder plain_order(const Registers& model, std::span<const Call<Act>> calls, Meter& meter);
+std::optional<Linearization<Lock::State>> plain_order(const Lock& model,
+                                                      std::span<const Call<Act>> calls,
+                                                      Meter& meter);
 
 namespace detail {
 

@@ -1,6 +1,7 @@
-// Shortcuts for sets, counters and multi-registers. Each operation that timed out would otherwise
-// multiply the configurations of the search, although the reads show whether it took effect.
+// Shortcuts for sets, counters, multi-registers and locks. Each operation that timed out would
+// otherwise multiply the configurations of the search, although others show whether it took effect.
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <map>
 #include <utility>
@@ -61,6 +62,62 @@ std::vector<std::uint64_t> deadlines_of(const Registers& model, std::span<const 
     }
   }
   return deadlines;
+}
+
+/// The same for a lock.
+std::vector<std::uint64_t> deadlines_of(const Lock& /*model*/, std::span<const Call<Act>> calls) {
+  std::vector<std::uint32_t> acquires;  // In the order of their invocations.
+  std::map<std::uint32_t, std::array<const Call<Act>*, 2>> last_releases;  // To return, by owner.
+  for (std::uint32_t i = 0; i < calls.size(); ++i) {
+    if (calls[i].op->code == Lock::kAcquire) {
+      acquires.push_back(i);
+      continue;
+    }
+    const Call<Act>* release = &calls[i];
+    for (const Call<Act>*& kept : last_releases[release->op->x]) {
+      if (release && (!kept || kept->returned < release->returned)) std::swap(kept, release);
+    }
+  }
+  const auto invoked = [&](std::uint32_t i) { return calls[i].invoked; };
+  std::ranges::sort(acquires, {}, invoked);
+  std::vector<std::uint64_t> first_return(acquires.size() + 1, Call<Act>::kNever);  // Of a suffix.
+  for (std::size_t k = acquires.size(); k-- > 0;)
+    first_return[k] = std::min(first_return[k + 1], calls[acquires[k]].returned);
+
+  std::vector<std::uint64_t> deadlines(calls.size(), Call<Act>::kNever);
+  for (const std::uint32_t i : acquires) {
+    const auto [last, previous] = last_releases[calls[i].op->x];
+    if (!last) deadlines[i] = 0;
+    if (!last || has_returned(*last) || (previous && previous->returned > invoked(i))) continue;
+    const auto later = std::ranges::upper_bound(acquires, calls[i].returned, {}, invoked);
+    const std::uint64_t needed = first_return[static_cast<std::size_t>(later - acquires.begin())];
+    std::uint64_t& deadline = deadlines[static_cast<std::size_t>(last - calls.data())];
+    if (needed > last->invoked) deadline = std::min(deadline, needed);
+  }
+  return deadlines;
+}
+
+/// Searches with the returns that `deadlines_of` gives to the calls that have none.
+template <class Model>
+std::optional<Linearization<typename Model::State>> search_with_deadlines(
+    const Model& model, std::span<const Call<Act>> calls, Meter& meter) {
+  if (std::ranges::all_of(calls, has_returned)) return {};
+  const std::vector<std::uint64_t> deadlines = deadlines_of(model, calls);
+  std::vector<Call<Act>> kept;
+  std::vector<std::uint32_t> sources;
+  for (std::uint32_t i = 0; i < calls.size(); ++i) {
+    Call<Act> call = calls[i];
+    if (!has_returned(call)) {
+      if (deadlines[i] == 0) continue;
+      call.returned = deadlines[i];
+    }
+    SEEDBED_ASSERT(call.invoked < call.returned, "call {} returns before it is invoked", i);
+    kept.push_back(call);
+    sources.push_back(i);
+  }
+  auto result = Linearizer<Model>(model, kept, meter).run();
+  for (std::uint32_t& i : result.order) i = sources[i];
+  return result;
 }
 
 }  // namespace
@@ -155,23 +212,15 @@ std::optional<Linearization<Counter::State>> plain_order(const Counter& model,
 // An order stays valid without a write that nothing read. A write that alone explains a read must
 // precede it, so it counts as returning with that read.
 PlainOrder plain_order(const Registers& model, std::span<const Call<Act>> calls, Meter& meter) {
-  if (std::ranges::all_of(calls, has_returned)) return {};
-  const std::vector<std::uint64_t> deadlines = deadlines_of(model, calls);
-  std::vector<Call<Act>> kept;
-  std::vector<std::uint32_t> sources;
-  for (std::uint32_t i = 0; i < calls.size(); ++i) {
-    Call<Act> call = calls[i];
-    if (!has_returned(call)) {
-      if (deadlines[i] == 0) continue;
-      call.returned = deadlines[i];
-    }
-    SEEDBED_ASSERT(call.invoked < call.returned, "call {} returns before it is invoked", i);
-    kept.push_back(call);
-    sources.push_back(i);
-  }
-  Linearization<Sequences::State> result = Linearizer<Registers>(model, kept, meter).run();
-  for (std::uint32_t& i : result.order) i = sources[i];
-  return result;
+  return search_with_deadlines(model, calls, meter);
+}
+
+// An acquire that nothing can release is last in any order, which stays valid without it. A release
+// that alone can end a turn must precede all later acquires, so it counts as returning with them.
+std::optional<Linearization<Lock::State>> plain_order(const Lock& model,
+                                                      std::span<const Call<Act>> calls,
+                                                      Meter& meter) {
+  return search_with_deadlines(model, calls, meter);
 }
 
 }  // namespace seedbed
