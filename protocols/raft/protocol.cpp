@@ -1,4 +1,5 @@
 // Raft's entry in the registry.
+#include "protocols/raft/service_form.h"
 #include "sim/protocol/builder.h"
 
 #include <array>
@@ -270,6 +271,7 @@ constinit const Protocol kProtocol = {
     .topics = kTopics,
     .draws_may_repeat = true,
     .promise = {.serves_through = serves_through, .tolerance = tolerance},
+    .replicate = make_service_form,
 };
 
 }  // namespace seedbed::raft

@@ -41,6 +41,8 @@ struct Selector {
   std::uint32_t count = 1;
   Probability share;  // kRandom: that part of them, rounded up, instead of a count
   std::vector<Selector> parts = {};
+  /// For a role: the component that must have it. `nodes`, if there are any, limit the candidates.
+  std::optional<ServiceId> component = {};
   bool is_exception = false;  // As a part, it keeps its nodes out of the list.
 
   static Selector of(std::vector<NodeId> nodes) {

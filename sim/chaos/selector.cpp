@@ -15,9 +15,9 @@ std::vector<NodeId> all_of(const World& world, Pool pool) {
   return nodes;
 }
 
-bool has_role(const World& world, NodeId n, std::string_view role) {
-  const ProcessBase* process = world.process(n);
-  return process != nullptr && process->role() == role;
+/// Returns the process whose role the selector asks for, or null while the node is down.
+const ProcessBase* bearer_of_role(const World& world, NodeId n, const Selector& selector) {
+  return selector.component ? world.process(n, *selector.component) : world.process(n);
 }
 
 /// Ordered by a hash of (draw, id): each node's rank is its own.
@@ -33,9 +33,13 @@ std::vector<NodeId> first_of(std::vector<NodeId> nodes, std::uint64_t draw, std:
   return nodes;
 }
 
-std::vector<NodeId> all_of_role(const World& world, std::string_view role) {
+std::vector<NodeId> all_of_role(const World& world, const Selector& selector) {
   std::vector<NodeId> nodes = all_of(world, Pool::kServers);
-  std::erase_if(nodes, [&](NodeId n) { return !has_role(world, n, role); });
+  std::erase_if(nodes, [&](NodeId n) {
+    if (!selector.nodes.empty() && std::ranges::count(selector.nodes, n) == 0) return true;
+    const ProcessBase* const process = bearer_of_role(world, n, selector);
+    return process == nullptr || process->role() != selector.role;
+  });
   return nodes;
 }
 
@@ -46,10 +50,12 @@ std::vector<NodeId> not_taken(std::vector<NodeId> nodes, const Taken& taken) {
   return nodes;
 }
 
-std::vector<NodeId> highest_of_role(const World& world, std::string_view role, const Taken& taken) {
+std::vector<NodeId> highest_of_role(const World& world, const Selector& selector,
+                                    const Taken& taken) {
+  const auto epoch = [&](NodeId n) { return bearer_of_role(world, n, selector)->epoch(); };
   NodeId best;
-  for (const NodeId n : not_taken(all_of_role(world, role), taken)) {
-    if (!best || world.process(n)->epoch() > world.process(best)->epoch()) best = n;
+  for (const NodeId n : not_taken(all_of_role(world, selector), taken)) {
+    if (!best || epoch(n) > epoch(best)) best = n;
   }
   return best ? std::vector{best} : std::vector<NodeId>{};
 }
@@ -57,10 +63,9 @@ std::vector<NodeId> highest_of_role(const World& world, std::string_view role, c
 /// Some of a group, of a role, or of all.
 std::vector<NodeId> draw_some(const Selector& selector, const World& world, Pool pool,
                               std::uint64_t draw, const Taken& taken) {
-  std::vector<NodeId> from = selector.nodes;
-  if (from.empty()) {
-    from = selector.role.empty() ? all_of(world, pool) : all_of_role(world, selector.role);
-  }
+  std::vector<NodeId> from = !selector.role.empty()   ? all_of_role(world, selector)
+                             : selector.nodes.empty() ? all_of(world, pool)
+                                                      : selector.nodes;
   std::uint64_t count = selector.count;
   if (selector.share) {
     count = (from.size() * selector.share.ppb + Probability::kOne - 1) / Probability::kOne;
@@ -93,8 +98,8 @@ std::vector<NodeId> select(const Selector& selector, const World& world, Pool po
     case Selector::Kind::kSubject:  // the injector fills them in
     case Selector::Kind::kNodes: return not_taken(selector.nodes, taken);
     case Selector::Kind::kAll: return not_taken(all_of(world, pool), taken);
-    case Selector::Kind::kRole: return highest_of_role(world, selector.role, taken);
-    case Selector::Kind::kRoleAll: return not_taken(all_of_role(world, selector.role), taken);
+    case Selector::Kind::kRole: return highest_of_role(world, selector, taken);
+    case Selector::Kind::kRoleAll: return not_taken(all_of_role(world, selector), taken);
     case Selector::Kind::kRandom: return draw_some(selector, world, pool, draw, taken);
     case Selector::Kind::kList: return select_parts(selector, world, pool, draw, taken);
     case Selector::Kind::kMinority:

@@ -220,6 +220,9 @@ class WatchBase {
   virtual std::unique_ptr<WatchBase> clone() const = 0;
   /// Whose state they look at.
   const ProcessType& type() const { return *type_; }
+  /// In a design, each instance of a component has a watch of its own. Call this before the run.
+  void watch_only(ServiceId component) { component_ = component; }
+  ServiceId component() const { return component_; }
   virtual bool has(std::string_view invariant) const = 0;
   /// This one is asked no more.
   virtual void leave_out(std::string_view invariant) = 0;
@@ -250,6 +253,7 @@ class WatchBase {
 
  private:
   const ProcessType* type_;
+  ServiceId component_;
 };
 
 namespace detail {
@@ -324,7 +328,7 @@ class Watch final : public WatchBase {
       if constexpr (requires(const Servers<P>& servers) { invariant.at_end(servers, report); }) {
         if (!asked_[i]) return;
         report.asks(I::kName, &coverage_[i]);
-        invariant.at_end(Servers<P>(world), report);
+        invariant.at_end(Servers<P>(world, component()), report);
       }
     });
   }
@@ -340,7 +344,7 @@ class Watch final : public WatchBase {
       if constexpr (requires { &I::on_fault; }) {
         if (!asked_[i]) return;
         report.asks(I::kName, &coverage_[i]);
-        invariant.on_fault(Servers<P>(world), fault, report);
+        invariant.on_fault(Servers<P>(world, component()), fault, report);
         asked_[i] = coverage_[i].skipped.empty();
       }
     });
@@ -369,7 +373,7 @@ class Watch final : public WatchBase {
       if constexpr (requires { &I::when_settled; }) {
         if (!asked_[i]) return;
         report.asks(I::kName, &coverage_[i]);
-        invariant.when_settled(Servers<P>(world), report);
+        invariant.when_settled(Servers<P>(world, component()), report);
       }
     });
   }
@@ -378,7 +382,7 @@ class Watch final : public WatchBase {
       if constexpr (detail::HasEventually<I, P>) {
         if (!asked_[i]) return;
         report.asks(I::kName, &coverage_[i]);
-        if (why_not_due.empty()) invariant.eventually(Servers<P>(world), report);
+        if (why_not_due.empty()) invariant.eventually(Servers<P>(world, component()), report);
         else report.skip(why_not_due);
       }
     });

@@ -23,7 +23,7 @@ bool may_resize(const Scenario& scenario) {
   };
   const Range<std::uint32_t> sizes = runtime_search(scenario).sizes(scenario);
   // A smaller cluster need not survive as many losses.
-  if (sizes.min == sizes.max || scenario.promise.survives > 0U) return false;
+  if (sizes.min == sizes.max || scenario.placement || scenario.promise.survives > 0U) return false;
   return std::ranges::none_of(scenario.chaos, is_specific) && network.links.empty() &&
          network.decisions == nullptr && network.topology.kind == TopologyKind::kComplete &&
          !(scenario.workload && scenario.workload->calls.services);

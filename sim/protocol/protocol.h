@@ -22,6 +22,7 @@
 #include "sim/check/invariant.h"
 #include "sim/check/measure.h"
 #include "sim/protocol/built_in_hooks.h"
+#include "sim/protocol/component_info.h"
 #include "sim/protocol/promised.h"
 #include "sim/protocol/recovery_time.h"
 #include "sim/workload/metrics/write_counts.h"
@@ -149,6 +150,7 @@ struct Deployment {
   bool watches_logs = false;  // A fault may follow a line of a program's log.
   bool watches_points = false;  // A fault may strike before a system call.
   bool has_recovery_phase = false;
+  const detail::Placement* placement = nullptr;  // Only a design has one.
 };
 
 /// A process class that some servers run instead of the one that `Protocol::make` creates.
@@ -216,8 +218,9 @@ struct Protocol {
   ServerSet (*members)(const World& world) = nullptr;
   /// The names that people look for it by, or for a part of it.
   std::span<const TopicInfo> topics = {};
-  /// Of `kv`: the order, or orders ("monotonic-reads, eventual"), that clients may count on with
-  /// these parameters: judged where a scenario lists no checks. "": none. Null: linearizable.
+  /// The consistency models of `kv` ("monotonic-reads, eventual") and the isolation levels of `txn`
+  /// that clients may count on with these parameters. They are checked if a scenario lists no
+  /// checks. "" promises none, and null the workload's defaults.
   std::string_view (*promises)(std::span<const Value> parameters) = nullptr;
   /// Of a plugin: services that Seedbed does not know, each with its clients and its checks
   /// (sim/workload/workload.h).
@@ -246,6 +249,11 @@ struct Protocol {
   bool draws_may_repeat = false;
   /// What it promises besides its recovery time and the losses that it survives.
   ProtocolPromise promise = {};
+  /// The parts of a design, which scenarios place on servers (sim/protocol/design/README.md). With
+  /// them, `make` is not used.
+  std::span<const detail::ComponentInfo> components = {};
+  /// Lets a design's scenario name this protocol under `replication`. It creates one replica.
+  std::unique_ptr<detail::Replication> (*replicate)(std::span<const Value> parameters) = nullptr;
 
   // --- What only built-in protocols need
 
@@ -271,13 +279,9 @@ struct Protocol {
   /// Returns what its programs have used in a run that Seedbed does not simulate.
   std::vector<external::Gap> (*gaps)(const World& world) = nullptr;
 
-  /// Creates one process of each class: those of `node_classes`, and then that of `make`.
-  std::vector<std::unique_ptr<ProcessBase>> make_each(std::span<const Value> values) const {
-    std::vector<std::unique_ptr<ProcessBase>> processes;
-    for (const NodeClass& node_class : node_classes) processes.push_back(node_class.make(values));
-    processes.push_back(make(values));
-    return processes;
-  }
+  /// Creates one process of each class: those of `node_classes`, and then that of `make`. For a
+  /// design, these are its components, and each service in every form.
+  std::vector<std::unique_ptr<ProcessBase>> make_each(std::span<const Value> values) const;
   /// Returns the index in make_each() of the process that a server runs.
   std::size_t class_of(NodeId node, const Deployment& deployment) const {
     std::size_t i = 0;
@@ -336,7 +340,7 @@ inline const Protocol* find_protocol(std::string_view name) {
 ///
 ///   c++ -std=c++20 -shared -fPIC -ffp-contract=off -I SEEDBED mine.cpp -o libmine.so
 ///   tools/seedbed run mine.yaml --plugin ./libmine.so
-constexpr unsigned kPluginAbi = 41;
+constexpr unsigned kPluginAbi = 42;
 using PluginEntry = const Protocol* (*)(unsigned abi);
 
 }  // namespace seedbed

@@ -85,6 +85,8 @@ Json roles_json(const Run& run) {
                     {"node", name(change.node)},
                     {"role", change.role},
                     {"term", change.epoch}});
+    if (run.world().placement() && change.role != kDown)
+      list.back()["component"] = (*run.world().placement())[change.service].name;
   }
   return list;
 }

@@ -113,8 +113,8 @@ PageJson groups_json(const Scenario& scenario, const std::vector<NodeId>& lanes)
 
 PageJson roles_json(const Run& run, const std::vector<NodeId>& lanes) {
   PageJson at, node, role, term;
-  const auto& changes = run.world().role_changes();
-  for (std::uint64_t i = changes.first_index(); i <= changes.last_index(); ++i) {
+  const std::vector<RoleChange> changes = detail::role_changes_of_nodes(run.world());
+  for (std::size_t i = 0; i < changes.size(); ++i) {
     const auto lane = std::lower_bound(lanes.begin(), lanes.end(), changes[i].node);
     if (lane == lanes.end() || *lane != changes[i].node) continue;
     at.push_back(changes[i].at.count());

@@ -15,12 +15,22 @@ bool is_selected(const Scenario& scenario, std::string_view check) {
          scenario.checks->end();
 }
 
+std::optional<std::string_view> detail::promised_checks(const Scenario& scenario) {
+  const Workload& workload = *scenario.workload->kind;
+  if (scenario.protocol->promises == nullptr) return std::nullopt;
+  const std::string_view promised = scenario.protocol->promises(scenario.parameters);
+  const auto is_promised = [&](const WorkloadCheck& c) { return list_contains(promised, c.name); };
+  // A protocol that offers both may speak only of `kv`.
+  const bool applies =
+      &workload == &kKvWorkload ||
+      (&workload == &kTxnWorkload && std::ranges::any_of(workload.checks, is_promised));
+  return applies ? std::optional(promised) : std::nullopt;
+}
+
 bool judges_clients_by(const Scenario& scenario, std::string_view check) {
   const Workload& workload = *scenario.workload->kind;
-  const auto promises = scenario.protocol->promises;
-  if (!scenario.checks && promises != nullptr && &workload == &kKvWorkload) {
-    return list_contains(promises(scenario.parameters), check);
-  }
+  if (const auto promised = detail::promised_checks(scenario); promised && !scenario.checks)
+    return list_contains(*promised, check);
   const auto known = std::find_if(workload.checks.begin(), workload.checks.end(),
                                   [&](const WorkloadCheck& c) { return c.name == check; });
   return known != workload.checks.end() && is_selected(scenario, check) &&

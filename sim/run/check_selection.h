@@ -17,6 +17,8 @@ bool judges_clients_by(const Scenario& scenario, std::string_view check);
 std::string reason_to_omit(const Scenario& scenario, const InvariantInfo& invariant);
 
 namespace detail {
+/// The checks of the scenario's workload that its protocol promises, if it says which.
+std::optional<std::string_view> promised_checks(const Scenario& scenario);
 /// A liveness invariant that only `expect` omits is still watched, because the run may wait for it.
 std::string reason_not_to_watch(const Scenario& scenario, const InvariantInfo& invariant);
 }  // namespace detail

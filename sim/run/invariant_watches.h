@@ -19,6 +19,8 @@ class InvariantWatches {
 
   /// Looks at the server's process that has handled this event.
   [[gnu::always_inline]] void look(const World& world, const Step& step, Report& report) {
+    if (world.placement() != nullptr) [[unlikely]]
+      return look_at_components(world, step, report);
     const ProcessBase* const process = step.ran->process;
     if (process == nullptr) return;  // It has stopped.
     const ProcessType& type = world.type(*step.ran);
@@ -40,6 +42,10 @@ class InvariantWatches {
   void identify(StateHasher& hasher) const;
 
  private:
+  void add(const Scenario& scenario, World& world, std::unique_ptr<WatchBase> watch);
+  void look_at_components(const World& world, const Step& step, Report& report);
+  void look_at(const World& world, Address at, Report& report);
+
   std::vector<Cloned<WatchBase>> watches_;
   std::size_t faults_told_ = 0;
 };

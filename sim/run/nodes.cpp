@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/run/design_nodes.h"
 #include "sim/run/extension.h"
 #include "sim/run/final_read_pace.h"
 #include "sim/run/run.h"
@@ -66,6 +67,7 @@ Deployment detail::deployment_of(const Scenario& scenario, std::span<const std::
   Deployment deployment{scenario.world.seed, scenario.nodes, scenario.servers()};
   deployment.parameters = scenario.parameters;
   deployment.groups = groups;
+  deployment.placement = scenario.placement.get();
   deployment.application = scenario.application;
   deployment.clients_stop = scenario.clients_stop();
   deployment.has_recovery_phase = scenario.calm > Duration{};
@@ -108,6 +110,7 @@ static void add_servers(Run& run) {
   World& world = run.world();
   const Protocol& protocol = *scenario.protocol;
   world.set_names(scenario.node_names());
+  if (!protocol.components.empty()) return detail::add_design_servers(run);
   const std::vector<std::uint32_t> groups = scenario.group_sizes();
   const Deployment deployment = detail::deployment_of(scenario, groups);
   const detail::ServerVersion usual = detail::ServerVersion::of(scenario);
@@ -195,6 +198,10 @@ void detail::ServerUpgrades::install(Run& run) {
     const ServerVersion next =
         version.changed_by(ServerVersion::of(*run.chaos().records().at(record).exact));
     if (std::exchange(version, next) == next) continue;
+    if (scenario.placement) {
+      upgrade_design_server(run, n, next);
+      continue;
+    }
     const std::vector<std::uint32_t> groups = scenario.group_sizes();
     const std::size_t kind = scenario.protocol->class_of(n, deployment_of(scenario, groups));
     world.replace_prototype(n, prototypes_of(run, next).at(kind));

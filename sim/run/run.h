@@ -99,6 +99,8 @@ class Run {
   const std::vector<Violation>& violations() const { return violations_; }
   /// How the scenario's temporal properties stand.
   std::vector<temporal::Outcome> temporal_outcomes() const;
+  /// Null without properties and triggers.
+  const Temporal* temporal() const { return temporal_.get(); }
   /// How much longer than planned the run has become. scenario() includes its `calm`.
   const detail::Extension& extension() const { return phases_->extension(); }
   /// The run without its extension, from which all metrics are taken. If real programs would have

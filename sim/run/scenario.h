@@ -126,6 +126,8 @@ struct Scenario {
   std::vector<NodeGroup> groups;  // If there are any, their counts add up to `nodes`.
   WorldConfig world;              // It includes the seed.
   std::vector<detail::MovingLink> moving_links;
+  /// Only a design has one. `nodes` includes the servers of its ideal services.
+  std::shared_ptr<const detail::Placement> placement;
 
   // --- Real servers
 

@@ -43,6 +43,7 @@ class Temporal final : public Observer {
   }
   void after(const World& world, const Injector& chaos, const Step& step, Report& report);
   void end(const World& world, Report& report) { state_.watch.end(world, report); }
+  const temporal::Watch& watch() const { return state_.watch; }
   bool has_triggered() const { return state_.watch.has_triggered(); }
   std::vector<std::size_t> take_triggered() { return state_.watch.take_triggered(); }
   const std::vector<NodeId>& subjects() const { return state_.watch.subjects(); }

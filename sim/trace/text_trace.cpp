@@ -39,6 +39,15 @@ void TextTrace::on_send(const MessageKey& key, const PayloadHeader& message, con
   sink_(line_);
 }
 
+void TextTrace::on_note(const detail::CallNote& note) {
+  constexpr std::string_view kVerbs[] = {"", " waits ", " serves ", " gives up "};
+  if (note.kind == detail::CallNote::Kind::kWorksFor) return;
+  line_.clear();
+  append_to(line_, "  ", note.component, kVerbs[static_cast<std::size_t>(note.kind)], note.text,
+            note.result.empty() ? "" : " -> ", note.result, "\n");
+  sink_(names_.rewritten_content(line_));
+}
+
 void TextTrace::on_event(std::uint64_t number, Time now, const Event& event,
                          const PayloadHeader* payload, std::uint64_t digest) {
   const bool is_message = event.kind() == Event::Kind::kMessage;

@@ -28,6 +28,8 @@ class TextTrace : public Observer {
   /// "#4711  12.003550s  n3  message  AppendEntries term=2 ...  from n1  digest=..."
   void on_event(std::uint64_t number, Time now, const Event& event, const PayloadHeader* payload,
                 std::uint64_t digest) override;
+  /// "  gateway waits at design.cpp:88 for Get" or "  shard2 serves Get key=7 -> [1 2]"
+  void on_note(const detail::CallNote& note) override;
 
  private:
   /// A message is shown for each receiver, and again when it arrives, so its text is kept.

@@ -50,16 +50,16 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   void on(Context& ctx, const NextOperation&) {
     if ((Derived::kStopsAtReadBack && reading_back_) || !may_start(ctx)) return;
     if (ctx.has_membership_changed()) follow_membership(ctx);
-    if (plan_->is_listed() && scripted()->server) preferring().prefer(scripted()->server);
+    if (plan_->is_listed()) turn_to(ctx, scripted()->server);
     // A response to an earlier operation may have changed the preference since the audit set it.
-    if (audited_server_) preferring().prefer(std::exchange(audited_server_, kNobody));
+    turn_to(ctx, std::exchange(audited_server_, kNobody));
     derived().issue(ctx);
     if (plan_->open_loop()) await_arrival(ctx);
   }
   /// In a closed loop, the end of an extra operation would start a second loop.
   void on(Context& ctx, const ExtraOperation& m) {
     if (!plan_->open_loop() || plan_->is_listed() || reading_back_ || !may_start(ctx)) return;
-    if (m.server) preferring().prefer(m.server);
+    turn_to(ctx, m.server);
     derived().issue(ctx);
   }
   /// By default, the outcome of an operation that times out is unknown.
@@ -84,7 +84,7 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
       next_operation_ = ctx.after(std::max(due - ctx.true_now(), Duration{}), NextOperation{});
     }
     audited_server_ = extension.try_server;
-    if (audited_server_) preferring().prefer(audited_server_);
+    turn_to(ctx, audited_server_);
   }
 
   // A client may hide these defaults with its own members.
@@ -228,6 +228,9 @@ class ClientDriver : public Process<Derived, NextOperation, GiveUp, Indeterminat
   std::uint64_t awaited_arrival_ = 0;
   std::uint32_t unfinished_ = 0, retried_ = 0;  // The open operations, and those with a retry.
 
+  void turn_to(const Context& ctx, NodeId server) {
+    if (server && ctx.serves_clients(server)) preferring().prefer(server);
+  }
   /// Another server owes the client nothing of its old session, so the history begins a new one.
   void follow_membership(Context& ctx) {
     const NodeId before =

@@ -114,7 +114,9 @@ class Client : public ClientDriver<Derived, Attempt, DelayedCall, Response<Ops>.
 
   // The driver calls the remaining public members.
   using Driver::on;
-  void prepare(Context& ctx) { server_ = {1 + this->number_ % ctx.initial_servers()}; }
+  void prepare(Context& ctx) {
+    server_ = this->plan_->server_for(this->number_, {1 + this->number_ % ctx.initial_servers()});
+  }
   using PreferringClass = Client;
   void prefer(NodeId server) { server_ = server; }
   void issue(Context& ctx) {
@@ -144,7 +146,10 @@ class Client : public ClientDriver<Derived, Attempt, DelayedCall, Response<Ops>.
   /// After a timeout, the client turns to the next server.
   void on(Context& ctx, const GiveUp& m) {
     const Attempt attempt = this->open_.at(m.sequence);
-    if (attempt.server == server_) server_ = {1 + server_.value % ctx.initial_servers()};
+    while (attempt.server == server_ || !ctx.serves_clients(server_)) {
+      server_ = {1 + server_.value % ctx.initial_servers()};
+      if (attempt.server == server_) break;  // There is no other.
+    }
     with_input(attempt.function, attempt.value, [&]<class Op>(const Op&) {
       on(ctx, Response<Op>{{ctx.self(), m.sequence}, Completion::kInfo, {}});
     });

@@ -57,6 +57,14 @@ class Context {
 
   NodeId self() const { return site_.id; }
   ServiceId service() const { return site_.service_id; }
+  /// Counts the boots of this node.
+  std::uint32_t incarnation() const { return site_.node.incarnation; }
+  /// In a design: where all components run, and this one.
+  const detail::Placement& placement() const {
+    SEEDBED_ASSERT(world_.placement() != nullptr, "the protocol has no components");
+    return *world_.placement();
+  }
+  const detail::PlacedComponent& component() const { return placement()[service()]; }
   /// This node's monotonic clock: skewed, drifting, slewed, sometimes frozen, never stepping.
   /// Timers run on it.
   Time now() const { return world_.clock(self()).monotonic(world_.now()); }
@@ -82,8 +90,14 @@ class Context {
   std::uint32_t most_servers() const { return world_.servers(); }
   /// The names of the nodes, for processes that pass them to real programs.
   const NodeNames& names() const { return world_.names(); }
-  /// Whether the server is a member now. For workloads only: what a name service would know.
-  bool has_joined(NodeId server) const { return world_.is_member(server); }
+  /// Whether clients can call the server now. For workloads only: what a name service would know.
+  bool has_joined(NodeId server) const {
+    return world_.is_member(server) && serves_clients(server);
+  }
+  /// False for a server of a design that does not run the component which the clients call.
+  bool serves_clients(NodeId server) const {
+    return world_.placement() == nullptr || world_.placement()->serves_clients(server);
+  }
   /// For workloads only: whether an administrator has ever added or removed a member.
   bool has_membership_changed() const { return world_.membership().has_changed(); }
 
@@ -245,6 +259,12 @@ class Context {
       return false;
     return world_.fault_points_.takes(world_.config_.fault_points, world_.config_.seed,
                                       {site_.id, site_.service_id}, world_.now(), name);
+  }
+
+  /// Notes cost time to write, so they are made only while somebody observes the run.
+  bool is_observed() const { return world_.observers_.any(); }
+  void note(const detail::CallNote& note) const {
+    world_.observers_.notify(&Observer::on_note, note);
   }
 
   /// What the clients saw: for workloads only; no protocol has a use for it.

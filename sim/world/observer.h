@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/world/call_note.h"
 #include "sim/world/network.h"
 #include "sim/world/node.h"
 
@@ -32,6 +33,8 @@ class Observer {
   virtual void on_drop(const Event&) {}
   /// A schedule duplicates a message that is in flight.
   virtual void on_duplicate(const Event&) {}
+  /// A component of a design has advanced a task or served a call, in the last event.
+  virtual void on_note(const detail::CallNote&) {}
   /// Whether real programs that start from now on must log their system calls.
   virtual bool wants_syscalls() const { return false; }
   /// A real program has made the system call that `line` describes.

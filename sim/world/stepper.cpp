@@ -65,15 +65,28 @@ void Stepper::begin(World& world, const Choice& choice) {
   world.scheduler_.put_back(entry);
 }
 
-// The writes that gather behind a sync have not been issued yet, as in Storage::tear.
+// The writes that gather behind a sync have not been issued yet, as in Storage::tear. Each service
+// keeps a prefix of its own, and `count` has one digit for each.
 std::size_t Stepper::tearable_writes(const World& world, NodeId n) {
-  const Storage* const storage = world.service(world.node(n), {}).storage.get();
-  return storage == nullptr ? 0 : storage->syncing_writes();
+  std::size_t outcomes = 1;
+  for (const Service& service : services_of(world, n))
+    outcomes *= service.storage ? service.storage->syncing_writes() + 1 : 1;
+  return outcomes - 1;
 }
 
 void Stepper::tear(World& world, NodeId n, std::size_t count) {
   SEEDBED_ASSERT(count <= tearable_writes(world, n), "fewer than {} writes are in flight", count);
-  if (count > 0) world.service(world.node(n), {}).storage->apply(count);
+  for (ServiceId s; count > 0; ++s.value) {
+    Storage* const storage = world.service(world.node(n), s).storage.get();
+    if (storage == nullptr) continue;
+    const std::size_t outcomes = storage->syncing_writes() + 1;
+    if (count % outcomes > 0) storage->apply(count % outcomes);
+    count /= outcomes;
+  }
+}
+
+std::span<const Service> Stepper::services_of(const World& world, NodeId n) {
+  return {&world.service(world.node(n), {}), world.services(n)};
 }
 
 void Stepper::hold_client_timers(World& world) { hold_due_timers(world, true); }
@@ -97,22 +110,25 @@ void Stepper::schedule_last(World& world, std::uint32_t action) {
 void Stepper::repeat_draws(World& world, NodeId n, bool for_boot) {
   // A boot must not repeat the draws of the incarnation before it.
   const std::uint64_t phase = 2 * std::uint64_t{world.incarnation(n)} + (for_boot ? 1 : 0);
-  world.service(world.node(n), {}).rng =
-      Rng(hash_of(world.config_.seed, hash_text("repeated draws"), n.value, phase));
+  for (std::uint32_t i = 0; i < world.services(n); ++i) {
+    const ServiceId s{static_cast<std::uint8_t>(i)};
+    world.service(world.node(n), s).rng =
+        Rng(hash_of(world.config_.seed, hash_text("repeated draws"), n.value,
+                    std::uint64_t{s.value} << 32 | phase));
+  }
 }
 
 bool Stepper::inspected_beyond(World& world, NodeId n) {
   return (std::exchange(world.inspected_, 0) & ~(std::uint64_t{1} << n.value % 64)) != 0;
 }
 
-const Rng& Stepper::rng(const World& world, NodeId n) {
-  return world.service(world.node(n), {}).rng;
+void Stepper::identify_draws(const World& world, NodeId n, StateHasher& h) {
+  for (const Service& service : services_of(world, n)) h(service.rng);
 }
 
-void Stepper::identify_payload(const World& world, NodeId receiver, Payload payload,
+void Stepper::identify_payload(const World& world, Address receiver, Payload payload,
                                StateHasher& h) {
-  const Service& service = world.service(world.node(receiver), {});
-  world.prototypes_[service.prototype]->identify_payload(h, world.pool_.header(payload));
+  world.prototype(receiver.node, receiver.service).identify_payload(h, world.pool_.header(payload));
 }
 
 /// The name of a slot's or a log's type. Its index depends on the order of the first writes.
@@ -129,30 +145,34 @@ void Storage::identify_stores(StateHasher& h) const {
 }
 
 void Stepper::identify_disk(const World& world, NodeId n, bool ordered, StateHasher& h) {
-  const Storage* const storage = world.service(world.node(n), {}).storage.get();
-  h(storage != nullptr);
-  if (storage == nullptr) return;
-  storage->identify_stores(h);
-  h(storage->in_flight_, storage->lazy_.size());
-  identify_batch(world, n, storage->syncing(), ordered, h);
-  identify_batch(world, n, storage->gathering(), ordered, h);
+  for (std::uint32_t i = 0; i < world.services(n); ++i) {
+    const ServiceId s{static_cast<std::uint8_t>(i)};
+    const Storage* const storage = world.service(world.node(n), s).storage.get();
+    h(storage != nullptr);
+    if (storage == nullptr) continue;
+    storage->identify_stores(h);
+    h(storage->in_flight_, storage->lazy_.size());
+    identify_batch(world, {n, s}, storage->syncing(), ordered, h);
+    identify_batch(world, {n, s}, storage->gathering(), ordered, h);
+  }
 }
 
-void Stepper::identify_batch(const World& world, NodeId n, const WriteBatch& batch, bool ordered,
+void Stepper::identify_batch(const World& world, Address at, const WriteBatch& batch, bool ordered,
                              StateHasher& h) {
-  const Storage& storage = *world.service(world.node(n), {}).storage;
+  const NodeId n = at.node;
+  const Storage& storage = *world.service(world.node(n), at.service).storage;
   h(batch.writes.size(), batch.tags.size());
   for (const WriteBatch::Write& write : batch.writes) {
     h(name_of_store(*storage.stores_[write.store]), write.step, write.index);
   }
-  for (const Payload tag : batch.tags) identify_payload(world, n, tag, h);
+  for (const Payload tag : batch.tags) identify_payload(world, at, tag, h);
   // Without ordered links, only the messages that a node sends to itself keep their order.
   std::uint64_t sends = 0;
   std::vector<std::uint64_t> sent_to(world.nodes() + 1);
   for (const HeldSend& send : batch.sends) {
     sends += h.apart([&] {
       h(send.to, ordered || send.to.node == n ? ++sent_to[send.to.node.value] : 0);
-      identify_payload(world, send.to.node, send.payload, h);
+      identify_payload(world, send.to, send.payload, h);
     });
   }
   h(sends);

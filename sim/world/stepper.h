@@ -11,6 +11,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <vector>
 
 #include "sim/base/identity.h"
@@ -72,13 +73,14 @@ class Stepper {
   static bool inspected_beyond(World& world, NodeId n);
   /// Hashes the node's disk, with the writes that are not durable and what waits for them.
   static void identify_disk(const World& world, NodeId n, bool ordered, StateHasher& h);
-  static void identify_payload(const World& world, NodeId receiver, Payload payload,
+  static void identify_payload(const World& world, Address receiver, Payload payload,
                                StateHasher& h);
-  static const Rng& rng(const World& world, NodeId n);
+  static void identify_draws(const World& world, NodeId n, StateHasher& h);
 
  private:
+  static std::span<const Service> services_of(const World& world, NodeId n);
   static void hold_due_timers(World& world, bool of_clients);
-  static void identify_batch(const World& world, NodeId n, const WriteBatch& batch, bool ordered,
+  static void identify_batch(const World& world, Address at, const WriteBatch& batch, bool ordered,
                              StateHasher& h);
 };
 

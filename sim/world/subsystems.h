@@ -130,7 +130,11 @@ class DiskController {
   static void crash_for_a_while(World& w, const Site& at);
   static void fail_sync(World& w, const Site& at);
 
+  Duration queue_for_writing(const World& w, const Site& at, Duration writing) const;
+
   ActiveFaults<DiskFault> faults_;
+  /// By node: the components of a node share its disk's bandwidth, which is taken until then.
+  mutable std::map<NodeId, Time> written_at_;
 };
 
 }  // namespace seedbed

@@ -28,7 +28,9 @@
 #include "sim/world/membership.h"
 #include "sim/world/network.h"
 #include "sim/world/node.h"
+#include "sim/world/node_view.h"
 #include "sim/world/observer.h"
+#include "sim/world/placement.h"
 #include "sim/world/processors.h"
 #include "sim/world/subsystems.h"
 
@@ -48,6 +50,7 @@ struct MessageCounts {
 struct RoleChange {
   Time at;
   NodeId node;
+  ServiceId service;
   std::string_view role;
   std::uint64_t epoch = 0;
 };
@@ -98,6 +101,14 @@ class World {
   /// Services with this prototype boot as a new process from `factory` instead of as a copy, so
   /// that no two incarnations share what the prototype holds through a pointer.
   void construct_afresh(const ProcessBase& prototype, ProcessFactory factory);
+
+  /// Says which component each service of the servers is. Call it before the first event.
+  void place(std::shared_ptr<const detail::Placement> placement) {
+    placement_ = std::move(placement);
+    views_.resize(servers_);
+  }
+  /// Null unless the protocol is a design.
+  const detail::Placement* placement() const { return placement_.get(); }
 
   /// Takes the earliest event and lets it happen; false when there is none. What it did is written
   /// where it is wanted: handed on in 16 bytes at a time it would be read before it is written.
@@ -153,9 +164,15 @@ class World {
   Time busy_until(NodeId n) const { return node(n).busy_until; }
   detail::Backlog backlog(NodeId n) const;
   /// Null while the node is down.
-  const ProcessBase* process(NodeId n, ServiceId s = {}) const {
-    return service(node(n), s).process;
+  const ProcessBase* process(NodeId n, ServiceId s) const { return service(node(n), s).process; }
+  /// The node's first process, or one that shows all of its components.
+  const ProcessBase* process(NodeId n) const {
+    const ProcessBase* const first = process(n, {});
+    if (placement_ == nullptr || first == nullptr || n.value > servers_) [[likely]]
+      return first;
+    return &(views_[n.value - 1] = {*this, n});
   }
+  std::uint32_t services(NodeId n) const { return node(n).services; }
   /// The same, if it is of this type: a traitor's is of none, whatever it runs.
   const ProcessBase* process(NodeId n, ServiceId s, const ProcessType& type) const {
     const Service& at = service(node(n), s);
@@ -176,7 +193,14 @@ class World {
   }
 
   /// No write of the process waits for the disk, so `durable` has all but its lazy writes.
-  bool is_synced(NodeId n, ServiceId s = {}) const { return !service(node(n), s).dirty(); }
+  bool is_synced(NodeId n, ServiceId s) const { return !service(node(n), s).dirty(); }
+  /// The same for all services of the node.
+  bool is_synced(NodeId n) const {
+    for (ServiceId s; s.value < services(n); ++s.value) {
+      if (!is_synced(n, s)) return false;
+    }
+    return true;
+  }
   /// From the calm phase on, this is the `calmed` configuration.
   const WorldConfig& config() const { return config_; }
   /// When the calm phase began; none before that.
@@ -224,7 +248,7 @@ class World {
   /// A fault notes an upgrade, and the run then replaces what the server boots next.
   void note_upgrade(detail::ServerUpgrade upgrade) { upgrades_.push_back(upgrade); }
   const std::vector<detail::ServerUpgrade>& upgrades() const { return upgrades_; }
-  void replace_prototype(NodeId n, std::shared_ptr<const ProcessBase> prototype);
+  void replace_prototype(NodeId n, std::shared_ptr<const ProcessBase> prototype, ServiceId s = {});
   /// Gives an entry of the network's `links` new ends.
   void move_link(std::size_t index, std::span<const NodeId> from, std::span<const NodeId> to);
   /// Each client's value takes this many more bytes in messages and on disks. Set it before a boot.
@@ -394,6 +418,7 @@ class World {
   std::uint32_t number_of(std::shared_ptr<const ProcessBase> prototype);
   void handle_at_once(NodeId id, Payload tag);
   void stop(NodeId id, Node& n);
+  void keep_process(Service& service);
   void boot(NodeId n, std::uint32_t after);
   bool start(const Site& at);
   const Service* handle(const Event& event, Node& n, PayloadHeader* payload);
@@ -446,6 +471,8 @@ class World {
   detail::TimerDelays timer_delays_;
   std::vector<detail::ServerUpgrade> upgrades_;
   detail::Membership membership_;
+  std::shared_ptr<const detail::Placement> placement_;
+  mutable std::vector<detail::NodeView> views_;  // `process` binds one anew before each use.
 };
 
 }  // namespace seedbed

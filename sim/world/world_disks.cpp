@@ -118,4 +118,12 @@ std::uint64_t World::rot_bits(NodeId id, std::uint64_t count, Rng draws) {
   return count;
 }
 
+/// Returns when the writing ends, counted from now.
+Duration DiskController::queue_for_writing(const World& w, const Site& at, Duration writing) const {
+  if (w.placement() == nullptr) return writing;
+  Time& free = written_at_[at.id];
+  free = std::max(free, w.now()) + writing;
+  return free - w.now();
+}
+
 }  // namespace seedbed

@@ -296,7 +296,7 @@ SEEDBED_HOT void World::settle(const Site& at) {
   });
   at.service.role = static_cast<std::uint32_t>(known - roles_.begin());
   if (known == roles_.end()) roles_.push_back(role);
-  if (!same) role_changes_.append({now(), at.id, role, at.service.process->epoch()});
+  if (!same) role_changes_.append({now(), at.id, at.service_id, role, at.service.process->epoch()});
 }
 
 // --- messages
@@ -448,7 +448,8 @@ void DiskController::begin_sync(World& w, const Site& at) const {
   const auto when = static_cast<std::uint64_t>(w.now().count());
   const DiskConfig& disk = w.config_.disk_of(at.id);
   Duration takes = pick(hash_on(storage.sync_key(), when), disk.sync);
-  if (disk.bandwidth != 0) takes += writing_time(storage.syncing_bytes(), disk);
+  if (disk.bandwidth != 0)
+    takes += queue_for_writing(w, at, writing_time(storage.syncing_bytes(), disk));
   if (!faults_.empty()) {
     const Duration longer = slowness(faults_, moment(w, at));
     takes += longer;

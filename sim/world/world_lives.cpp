@@ -46,12 +46,21 @@ void World::stop(NodeId id, Node& n) {
   for (std::size_t s = 0; s < n.services; ++s) {
     const Site at = site(id, n, ServiceId{static_cast<std::uint8_t>(s)});
     if (at.service.storage) at.service.storage->forget([this](Payload p) { pool_.release(p); });
+    if (placement_ && placement_->is_ideal(id)) keep_process(at.service);
     services_.stop(at.service);
     at.service.role = 0;
   }
   cpus_.drop_work(*this, id);
   processors_.drop(*this, id);
-  role_changes_.append({now(), id, kDown, 0});
+  role_changes_.append({now(), id, {}, kDown, 0});
+}
+
+/// Makes the service boot from the state that its process has now.
+void World::keep_process(Service& service) {
+  if (service.process == nullptr) return;
+  void* const memory = ::operator new(service.process->size());
+  service.prototype =
+      number_of(std::shared_ptr<const ProcessBase>(service.process->clone_to(memory)));
 }
 
 void World::restart(NodeId id) {

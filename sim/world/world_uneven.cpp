@@ -3,12 +3,12 @@
 
 namespace seedbed {
 
-void World::replace_prototype(NodeId n, std::shared_ptr<const ProcessBase> prototype) {
+void World::replace_prototype(NodeId n, std::shared_ptr<const ProcessBase> prototype, ServiceId s) {
   if (is_traitor(n)) return;  // Its Byzantine behaviour has taken the place of its program.
-  SEEDBED_ASSERT(&prototype->type() == &this->prototype(n).type(),
+  SEEDBED_ASSERT(&prototype->type() == &this->prototype(n, s).type(),
                  "server {} cannot change its class", n.value);
   const std::uint32_t number = number_of(std::move(prototype));
-  service(node(n), {}).prototype = number;
+  service(node(n), s).prototype = number;
 }
 
 void World::move_link(std::size_t index, std::span<const NodeId> from, std::span<const NodeId> to) {

@@ -26,6 +26,9 @@ class Tally {
   std::vector<NodeId> servers(bool where) const;
   /// "n2 (role=leader current_term=4)"
   std::string text(const World& world, NodeId n) const;
+  void identify(StateHasher& h) const {
+    for (const bool where : {true, false}) h.unordered(servers(where));
+  }
 
  private:
   enum State : std::uint8_t { kOutside, kNot, kHolds };

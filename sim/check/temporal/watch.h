@@ -47,6 +47,18 @@ class Watch {
   void end(const World& world, Report& report);
   /// As it stands. What was not violated is a pass after the end only, or where nothing is open.
   std::vector<Outcome> outcomes(bool ended, Time now) const;
+  /// Whether the `sometimes` or `eventually` at this place has held.
+  bool has_held(std::size_t property) const {
+    return states_[property].settled && !states_[property].failed;
+  }
+  /// Whether any property speaks of events, and not only of states.
+  bool sees_events() const { return !flags_.empty(); }
+  /// Hashes all that decides whether a formula without `time` holds at a later event.
+  void identify(StateHasher& h) const {
+    for (const Tally& tally : tallies_) tally.identify(h);
+    for (const Flag& flag : flags_) h(flag.seen);
+    h(up_);
+  }
 
  private:
   struct Flag {

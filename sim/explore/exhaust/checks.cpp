@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "sim/base/list_text.h"
+#include "sim/run/design_nodes.h"
 #include "sim/run/evaluation/durability.h"
 #include "sim/run/evaluation/workload_checks.h"
 #include "sim/run/own_names.h"
@@ -28,6 +29,16 @@ bool is_too_short(const History& history, const WorkloadCheck& check) {
 
 }  // namespace
 
+static bool mentions_time(const temporal::Formula& formula) {
+  return formula.kind == temporal::Formula::Kind::kTime ||
+         std::ranges::any_of(formula.parts, mentions_time);
+}
+
+bool is_timeless(const temporal::Property& property) {
+  using enum temporal::Operator;
+  return (property.is == kAlways || property.is == kSometimes) && !mentions_time(property.what);
+}
+
 Checks::Checks(const Scenario& scenario) : scenario_(scenario) {
   add_invariants();
   entries_.push_back({"assert", "always", ""});
@@ -49,7 +60,16 @@ Checks::Checks(const Scenario& scenario) : scenario_(scenario) {
   if (scenario.availability) add_requested("availability", "run");
   if (!scenario.slo.empty()) add_requested("slo", "run");
   for (const temporal::Property& property : scenario.properties) {
-    add_requested(property.name, "temporal");
+    if (!is_timeless(property)) {
+      add_requested(property.name, "temporal");
+    } else if (property.is == temporal::Operator::kAlways) {
+      entries_.push_back({property.name, "temporal", ""});
+    } else {
+      entries_.push_back({.name = property.name,
+                          .kind = "temporal",
+                          .reason = "it holds in no schedule that was explored",
+                          .is_undecided = true});
+    }
   }
   for (const std::string& name : scenario.checks.value_or(std::vector<std::string>{})) {
     if (std::ranges::count(entries_, name, &Entry::name) > 0) continue;
@@ -59,6 +79,7 @@ Checks::Checks(const Scenario& scenario) : scenario_(scenario) {
 
 void Checks::add_invariants() {
   for (const InvariantInfo& info : scenario_.protocol->invariants) {
+    if (detail::is_for_another_form(scenario_, info)) continue;
     Entry& entry = entries_.emplace_back(Entry{std::string(info.name), "always", ""});
     if (!is_selected(scenario_, info.name)) {
       entry.reason = kNotSelected;
@@ -122,7 +143,14 @@ void Checks::note_coverage(const Run& run) {
   }
 }
 
+void Checks::note_goal(std::string_view name) {
+  for (Entry& entry : entries_) {
+    if (entry.kind == "temporal" && entry.name == name) entry.reason.clear();
+  }
+}
+
 bool Checks::fails_at_rest(Run& run) {
+  run.drop_properties();  // A `sometimes` need not hold in every schedule.
   run.end_at(run.world().now());
   run.to_end();
   for (Entry& entry : entries_) {

@@ -16,6 +16,9 @@
 
 namespace seedbed::exhaustive {
 
+/// Whether the search evaluates the property: an `always` or a `sometimes` without `time`.
+bool is_timeless(const temporal::Property& property);
+
 class Checks {
  public:
   /// `scenario` is the user's, which must outlive this.
@@ -25,6 +28,8 @@ class Checks {
 
   /// Notes what the invariants have examined in this run.
   void note_coverage(const Run& run);
+  /// Notes that a `sometimes` holds in some schedule.
+  void note_goal(std::string_view name);
   /// Judges the history so far. Operations in flight have an unknown outcome.
   bool history_fails(const Run& run);
   /// Ends a run that is at rest, which evaluates the invariants of the end.

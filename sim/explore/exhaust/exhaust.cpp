@@ -24,13 +24,14 @@ void require_explorable(const Scenario& scenario) {
   const auto require = [](bool holds, const std::string& otherwise) {
     if (!holds) throw CannotRun("exhaust " + otherwise);
   };
-  require(!scenario.schedule, "cannot explore a scenario with a `schedule`; use `run`");
   const auto& workload = scenario.workload;
   require(!workload || workload->operations || !workload->listed.empty(),
           "needs a bounded workload; set `workload.operations` or pass --operations");
   const std::uint32_t nodes = scenario.servers() + (workload ? workload->clients : 0);
   require(nodes <= kMostNodes,
-          fmt::format("expects at most {} servers and clients, got {}", kMostNodes, nodes));
+          fmt::format(
+              "expects at most {} servers and clients, got {}{}", kMostNodes, nodes,
+              scenario.placement ? "; each ideal service is a server, so lower its `count`" : ""));
   std::vector<std::string_view> actions;
   for (const ProtocolAction& action : scenario.protocol->actions) actions.push_back(action.name);
   for (const std::string& name : scenario.exhaust.action_names) {
@@ -75,7 +76,7 @@ Scenario without_timing(Scenario scenario, const Checks& checks) {
   scenario.steady.reset();
   scenario.availability.reset();
   scenario.slo.clear();
-  scenario.properties.clear();
+  std::erase_if(scenario.properties, [](const auto& p) { return !is_timeless(p); });
   scenario.published.reset();
   scenario.expected_violations.clear();
   scenario.on_violation = OnViolation::kStop;
@@ -86,7 +87,7 @@ Scenario without_timing(Scenario scenario, const Checks& checks) {
 
 std::vector<std::string> ignored_keys(const Scenario& scenario) {
   std::vector<std::string> keys;
-  if (!scenario.chaos.empty()) keys.emplace_back("chaos");
+  if (!scenario.chaos.empty() && !scenario.schedule) keys.emplace_back("chaos");
   if (scenario.adversary) keys.emplace_back("adversary");
   if (!scenario.extra_operations.empty()) keys.emplace_back("extra_operations");
   if (scenario.world.network.decisions) keys.emplace_back("decisions");
@@ -110,10 +111,39 @@ void require_known_timers(const Run& booted) {
   }
 }
 
+/// Where the search begins: after the boots, and after the steps of the user's own schedule.
+struct Start {
+  std::shared_ptr<const Scenario> scenario;
+  std::vector<ScheduleStep> given;
+
+  Run run() const {
+    Run run(scenario);
+    run.finish_instant();
+    for (std::size_t i = 0; i < given.size() && run.violations().empty(); ++i) {
+      const auto choice = choice_for(run.world(), given[i]);
+      if (!choice) {
+        throw CannotRun(fmt::format("schedule[{}] cannot be taken: {}", i,
+                                    text_of(given[i], run.world().names())));
+      }
+      run.take(*choice);
+    }
+    return run;
+  }
+  /// The given steps, of which a sync belongs to the step before it.
+  std::vector<std::vector<ScheduleStep>> steps() const {
+    std::vector<std::vector<ScheduleStep>> grouped(1);
+    for (const ScheduleStep& step : given) {
+      if (step.action != Stepper::Action::kSync) grouped.emplace_back();
+      grouped.back().push_back(step);
+    }
+    return grouped;
+  }
+};
+
 /// Describes the moves in the words of a scenario.
-std::vector<std::vector<ScheduleStep>> steps_of(const Model& model,
+std::vector<std::vector<ScheduleStep>> steps_of(const Start& start, const Model& model,
                                                 const std::vector<Move>& moves) {
-  std::vector<std::vector<ScheduleStep>> steps(1);
+  std::vector<std::vector<ScheduleStep>> steps = start.steps();
   Run run = model.booted();
   for (const Move move : moves) {
     const Stepper::Choice choice = model.choice_for(run, move);
@@ -125,7 +155,7 @@ std::vector<std::vector<ScheduleStep>> steps_of(const Model& model,
 }
 
 /// Searches under one symmetry. Throws Asymmetry.
-void search_with(const Symmetry& symmetry, const Run& booted, Checks& checks,
+void search_with(const Symmetry& symmetry, const Start& start, const Run& booted, Checks& checks,
                  const ExhaustLimits& limits, ExhaustResult& result) {
   const ExhaustBounds& bounds = booted.scenario().exhaust;
   Model model(booted, symmetry.renamings(), checks, result.tears_writes);
@@ -134,21 +164,27 @@ void search_with(const Symmetry& symmetry, const Run& booted, Checks& checks,
     result.end = search.run();
   } catch (const ViolatingPath& path) {
     result.end = ExhaustEnd::kViolation;
-    result.steps = steps_of(model, path.moves);
+    result.steps = steps_of(start, model, path.moves);
+  }
+  result.goals.clear();  // A search under another symmetry may have come before.
+  for (std::size_t i = 0; i < model.goals().size(); ++i) {
+    const std::string& name = booted.scenario().properties[i].name;
+    if (const auto& moves = model.goals()[i])
+      result.goals.push_back({name, steps_of(start, model, *moves)});
   }
   result.progress = search.progress();
   result.executed = model.executed();
   result.fingerprints = result.progress.states + model.fingerprints();
   result.interchangeable = symmetry.groups();
   result.renamings = symmetry.renamings().size();
-  result.untaken_actions.clear();  // A search under another symmetry may have come before.
+  result.untaken_actions.clear();
   for (const ProtocolAction& action : booted.scenario().protocol->actions) {
     if (!search.activity().actions.contains(action.name))
       result.untaken_actions.emplace_back(action.name);
   }
   if (result.end != ExhaustEnd::kComplete) return;
   try {
-    audit(model, bounds, search, limits.audits);
+    audit(model, bounds, search, limits.audits, [&] { return start.run(); });
     result.gaps = gaps_of(model, search.activity(), symmetry.groups());
   } catch (const ViolatingPath&) {
     Model::refuse_identity("only one of them leads to a violation");
@@ -156,17 +192,19 @@ void search_with(const Symmetry& symmetry, const Run& booted, Checks& checks,
   result.audits = limits.audits;
 }
 
-void search_all(const Run& booted, Checks& checks, const ExhaustLimits& limits,
+void search_all(const Start& start, const Run& booted, Checks& checks, const ExhaustLimits& limits,
                 ExhaustResult& result) {
   const bool are_alike = std::ranges::all_of(booted.scenario().groups, [](const NodeGroup& group) {
     return group.change == seedbed::detail::ServerVersion{};
   });
-  Symmetry symmetry = are_alike && booted.scenario().exhaust.symmetry
+  // Identities cannot rename the servers in a call, or in the steps that were given.
+  const bool can_rename = !booted.scenario().placement && start.given.empty();
+  Symmetry symmetry = are_alike && can_rename && booted.scenario().exhaust.symmetry
                           ? Symmetry::of(booted)
                           : Symmetry(booted.world().nodes());
   for (;;) {
     try {
-      return search_with(symmetry, booted, checks, limits, result);
+      return search_with(symmetry, start, booted, checks, limits, result);
     } catch (const Asymmetry& asymmetry) {
       symmetry.exclude(asymmetry.server);
     }
@@ -179,6 +217,8 @@ void confirm(ExhaustResult& result) {
   for (const auto& step : result.steps) schedule.insert(schedule.end(), step.begin(), step.end());
   const auto scenario = std::make_shared<Scenario>(*result.scenario);
   set_schedule(*scenario, std::move(schedule));
+  std::erase_if(scenario->properties,
+                [](const auto& p) { return p.is == temporal::Operator::kSometimes; });
   Run run(std::make_shared<const Scenario>(*scenario));
   run.to_end();
   const Result judged = judge(run);
@@ -204,21 +244,23 @@ ExhaustResult exhaust(const Scenario& scenario, const ExhaustLimits& limits) {
   result.scenario = std::make_shared<const Scenario>(without_timing(scenario, checks));
   result.ignored = ignored_keys(scenario);
   result.tears_writes = tears_writes(scenario);
-  Run booted(result.scenario);
-  booted.finish_instant();
+  const Start start{result.scenario, scenario.schedule.value_or(std::vector<ScheduleStep>())};
+  result.given_steps = start.steps().size() - 1;
+  const Run booted = start.run();
   if (booted.violations().empty()) {
     require_known_timers(booted);
     require_independent_copies(result.scenario);
     checks.note_coverage(booted);
-    search_all(booted, checks, limits, result);
+    search_all(start, booted, checks, limits, result);
   } else {
     result.end = ExhaustEnd::kViolation;
-    result.steps.emplace_back();
+    result.steps = start.steps();
   }
   if (result.end == ExhaustEnd::kViolation) confirm(result);
   if (result.end != ExhaustEnd::kComplete || !result.gaps.empty()) {
     result.verdict = result.violation ? Verdict::kFail : Verdict::kUnknown;
   }
+  for (const ExhaustResult::Goal& goal : result.goals) checks.note_goal(goal.name);
   checks.report(result);
   result.as_expected = result.violation
                            ? scenario.expects_violation_of(result.violation->check)

@@ -73,6 +73,14 @@ struct ExhaustResult {
   /// The counterexample. A step is an event with the syncs and crashes that follow it at once; the
   /// first one holds those that follow the boots, and may be empty.
   std::vector<std::vector<ScheduleStep>> steps;
+  /// A shortest schedule after which a `sometimes` holds. Its steps are grouped in the same way.
+  struct Goal {
+    std::string name;
+    std::vector<std::vector<ScheduleStep>> steps;
+  };
+  std::vector<Goal> goals = {};
+  /// The steps of the scenario's own `schedule`, with which all of these schedules begin.
+  std::size_t given_steps = 0;
 };
 
 /// Throws CannotRun, with advice, if the scenario or its protocol cannot be explored soundly.
@@ -82,6 +90,9 @@ ExhaustResult exhaust(const Scenario& scenario, const ExhaustLimits& limits = {}
 /// Reads and runs the text, and asserts that it violates the same check.
 std::string counterexample_document(const std::string& file, YamlNode root,
                                     const ExhaustResult& result);
+/// The schedule of a goal as a scenario file, from whose end another search can start.
+std::string goal_document(YamlNode root, const ExhaustResult& result,
+                          const ExhaustResult::Goal& goal);
 /// "{ deliver: Ping round=1, from: n1, to: n2 }".
 std::string line_of(const ScheduleStep& step, const NodeNames& names);
 

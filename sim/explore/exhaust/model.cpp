@@ -36,7 +36,9 @@ Model::Model(const Run& booted, std::vector<Renaming> renamings, Checks& checks,
       checks_(checks),
       tears_writes_(tears_writes),
       operations_(booted.scenario()),
-      checkpoints_(renamings_.size()) {
+      checkpoints_(renamings_.size()),
+      goals_(booted.scenario().properties.size()) {
+  note_goals(booted, {}, std::nullopt);
   if (booted.scenario().exhaust.actions > 0) intern_calls();
 }
 
@@ -88,7 +90,9 @@ Id Model::intern_node(const Run& run, NodeId n) {
     info.is_at_rest = false;
     for (std::size_t r = 0; r < keys.size(); ++r) keys[r] = views[r].pending[i].key;
     if (event.kind() == Event::Kind::kSync) {
-      info.sync = intern_event(keys);
+      // The components of a node complete their syncs in the order of their ids.
+      if (info.sync == kNoId || keys[0].content < event_keys_[info.sync * keys.size()].content)
+        info.sync = intern_event(keys);
       continue;
     }
     const Id timer = intern_event(keys, is_next_operation(run.world(), event), tag_of(run, event));
@@ -96,7 +100,9 @@ Id Model::intern_node(const Run& run, NodeId n) {
       info.timers.push_back(timer);
     }
   }
-  if (is_server(n) && run.world().is_up(n)) info.crashes = intern_crashes(run, n);
+  const auto* const placement = run.world().placement();
+  const bool is_ideal = placement != nullptr && placement->is_ideal(n);  // A crash changes nothing.
+  if (is_server(n) && run.world().is_up(n) && !is_ideal) info.crashes = intern_crashes(run, n);
   nodes_.push_back(std::move(info));
   return id;
 }
@@ -271,6 +277,7 @@ Effect Model::learn(const State& state, Id event, const std::vector<Move>& path)
   const Outcome outcome = perform(event, 0);
   if (!run.violations().empty()) return {.violates = true};
   checks_.note_coverage(run);
+  note_goals(run, path, checkpoints_[0].path.back());
   Effect effect{
       .node = intern_node(run, n), .looks = outcome.looks, .reads_others = outcome.reads_others};
   if (is_server(n)) {
@@ -287,6 +294,15 @@ Effect Model::learn(const State& state, Id event, const std::vector<Move>& path)
   effect.sent = static_cast<std::uint32_t>(outcome.sent.size());
   for (const Event& message : outcome.sent) sent_.push_back(intern_message(run, message));
   return effect;
+}
+
+/// A condition depends only on what an effect is cached by, so it first holds in a real run.
+void Model::note_goals(const Run& run, const std::vector<Move>& path, std::optional<Move> last) {
+  for (std::size_t i = 0; i < goals_.size(); ++i) {
+    if (goals_[i] || !run.temporal()->watch().has_held(i)) continue;
+    std::vector<Move>& moves = goals_[i].emplace(path);
+    if (last) moves.push_back(*last);
+  }
 }
 
 void Model::verify_renamings(Id event, const Effect& effect, const std::vector<Move>& path) {
@@ -377,7 +393,10 @@ Model::Outcome Model::perform(Id event, std::size_t renaming) {
   Outcome outcome{messages_of(run.world(), choice.node),
                   Stepper::inspected_beyond(run.world(), choice.node)};
   outcome.sent.erase(outcome.sent.begin(), outcome.sent.begin() + earlier);
-  if (is_server(choice.node) && move.action != Stepper::Action::kCrash &&
+  // A condition may combine a client's event with the states of the servers.
+  const bool sees_events = run.temporal() != nullptr && run.temporal()->watch().sees_events();
+  outcome.reads_others |= sees_events && !is_server(choice.node);
+  if (is_server(choice.node) && move.action != Stepper::Action::kCrash && !sees_events &&
       !run.world().records_exchanges()) {
     // Every event runs a handler, except for a sync and the one that ends the instant.
     const std::uint64_t handlers =

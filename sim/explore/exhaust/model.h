@@ -129,6 +129,10 @@ class Model {
   /// Reports that two states with one identity behaved differently.
   [[noreturn]] static void refuse_identity(std::string_view difference);
 
+  /// For each property of the scenario: the moves after which it first held, if it is a
+  /// `sometimes`.
+  const std::vector<std::optional<std::vector<Move>>>& goals() const { return goals_; }
+
   std::uint64_t executed() const { return executed_; }
   std::uint64_t fingerprints() const;
   std::uint64_t bytes() const;
@@ -186,6 +190,7 @@ class Model {
   /// Lets an event happen in the run of the latest replay.
   Outcome perform(Id event, std::size_t renaming);
   Effect learn(const State& state, Id event, const std::vector<Move>& path);
+  void note_goals(const Run& run, const std::vector<Move>& path, std::optional<Move> last);
   void verify_renamings(Id event, const Effect& effect, const std::vector<Move>& path);
   // model_calls.cpp
   void intern_calls();
@@ -211,6 +216,7 @@ class Model {
   FingerprintTable<Effect> effects_;
   FingerprintTable<> verified_;  // The steps whose renamings agree, and the states at rest.
   std::vector<Checkpoints> checkpoints_;
+  std::vector<std::optional<std::vector<Move>>> goals_;
   std::uint64_t executed_ = 0;
   std::vector<std::array<Id, 2>> calls_;
   std::vector<CallEffect> call_effects_;

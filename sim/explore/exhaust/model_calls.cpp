@@ -38,6 +38,7 @@ CallEffect Model::perform_call(Id call, const std::vector<Move>& path, std::size
   ++executed_;
   if (!run.violations().empty()) return {.violates = true};
   checks_.note_coverage(run);
+  if (renaming == 0) note_goals(run, path, move);
   const auto [history, is_new] = intern_history(run);
   CallEffect effect{.invariants = intern_invariants(run), .history = history};
   effect.violates = is_new && checks_.history_fails(run);

@@ -54,9 +54,10 @@ std::uint64_t hash_or_refusal(const StateHasher& h, std::string_view owner,
 EventKey Probe::key_of(const Event& event) const {
   EventKey key{event.kind(), renamed(event.node)};
   if (event.kind() == Event::Kind::kMessage) key.from = renamed(event.from);
-  if (!event.payload) return key;
+  if (!event.payload) return key.content = event.service().value, key;
   StateHasher h(names_);
-  Stepper::identify_payload(run_.world(), event.node, event.payload, h);
+  if (run_.world().placement() != nullptr) h(event.service(), event.from_service());
+  Stepper::identify_payload(run_.world(), {event.node, event.service()}, event.payload, h);
   key.content = hash_or_refusal(h, run_.world().payloads().header(event.payload).type->name);
   return key;
 }
@@ -81,7 +82,8 @@ Probe::NodeIdentity Probe::node(NodeId n) const {
     process->identify(h);
     h.set_timers(nullptr);
   }
-  if (!is_server || !run_.scenario().protocol->draws_may_repeat) h(Stepper::rng(world, n));
+  if (!is_server || !run_.scenario().protocol->draws_may_repeat)
+    Stepper::identify_draws(world, n, h);
   Stepper::identify_disk(world, n, run_.scenario().exhaust.ordered, h);
   std::uint64_t pending = 0;
   for (std::size_t i = 0; i < timers.size(); ++i) {
@@ -97,6 +99,7 @@ std::uint64_t Probe::invariants() const {
   StateHasher h(names_);
   h(hash_text("invariants"));
   run_.invariants().identify(h);
+  if (const Temporal* temporal = run_.temporal()) temporal->watch().identify(h);
   return hash_or_refusal(h, "an invariant", "\nOr leave the invariant out with `check:`.");
 }
 

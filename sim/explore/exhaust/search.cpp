@@ -117,7 +117,8 @@ bool Search::is_out_of_memory() const {
   return trail_.size() > kLongestTrail || (limits_.memory != 0 && peak > limits_.memory);
 }
 
-void audit(Model& model, const ExhaustBounds& bounds, const Search& complete, std::uint32_t walks) {
+void audit(Model& model, const ExhaustBounds& bounds, const Search& complete, std::uint32_t walks,
+           const std::function<Run()>& start) {
   const std::uint32_t longest = 2 * complete.progress().depth + 2;
   Rng rng(hash_text("audit"));
   std::vector<Move> path;
@@ -130,10 +131,8 @@ void audit(Model& model, const ExhaustBounds& bounds, const Search& complete, st
     chosen = next.state;
     moves.assign(next.moves.begin(), next.moves.end());
   };
-  const auto scenario = std::make_shared<const Scenario>(model.booted().scenario());
   for (std::uint32_t walk = 0; walk < walks; ++walk) {
-    Run run(scenario);  // A copy could share state with the runs that it is to be compared with.
-    run.finish_instant();
+    Run run = start();  // A copy could share state with the runs that it is to be compared with.
     path.clear();
     offered = 0;
     successors.each_initial(choose);

@@ -60,6 +60,8 @@ class Search {
 /// Tests the model against real runs along random schedules. These reach states by other paths than
 /// the search did, so they expose an identity that omits a field. Each state on the way must be one
 /// that `complete` has visited. Throws CannotRun otherwise.
-void audit(Model& model, const ExhaustBounds& bounds, const Search& complete, std::uint32_t walks);
+/// `start` creates the model's first run anew.
+void audit(Model& model, const ExhaustBounds& bounds, const Search& complete, std::uint32_t walks,
+           const std::function<Run()>& start);
 
 }  // namespace seedbed::exhaustive

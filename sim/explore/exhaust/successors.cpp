@@ -38,6 +38,7 @@ void Successors::each_initial(const Visit& visit) {
   State state = model_.observe(model_.booted());
   state.left = {bounds_.timeouts,       bounds_.crashes,    bounds_.duplicates,
                 bounds_.losses.value(), bounds_.slow_syncs, bounds_.actions};
+  activity_.succeeded |= model_.succeeded_in(state.history);
   finish_step(state, 0, false);
 }
 

@@ -5,15 +5,29 @@
 
 #include <algorithm>
 
+#include "sim/protocol/design/components.h"
+#include "sim/protocol/design/settings.h"
+
 namespace seedbed {
 
 static constexpr std::string_view kPairsField = "\tpairs\t";
+
+/// A design has only the messages of the forms that the scenario chooses.
+static std::vector<std::unique_ptr<ProcessBase>> server_processes(const Scenario& scenario) {
+  if (!scenario.placement) return scenario.protocol->make_each(scenario.parameters);
+  const auto settings =
+      std::make_shared<const detail::DesignSettings>(*scenario.protocol, scenario.parameters);
+  std::vector<std::unique_ptr<ProcessBase>> processes;
+  for (const detail::PlacedComponent& component : scenario.placement->components)
+    processes.push_back(detail::make_component(component, settings));
+  return processes;
+}
 
 HandlerWatch::HandlerWatch(Run& run) : handled_(HandledTypes::record(run)) {
   const Scenario& scenario = run.scenario();
   // The process that stands in for a real program has none of that program's handlers.
   if (scenario.protocol->real_programs) return;
-  for (const auto& server : scenario.protocol->make_each(scenario.parameters)) {
+  for (const auto& server : server_processes(scenario)) {
     for (std::size_t i = 0; !server->handled(i).empty(); ++i) {
       if (std::ranges::count(listed_, server->handled(i)) > 0) continue;
       listed_.push_back(server->handled(i));

@@ -200,6 +200,7 @@ class Minimizer {
     const std::size_t others = base_->servers() > 5 && !is_decided ? kSeedsOfACluster * effort_ : 0;
     if (base_->spares != 0 && now_.lists->chaos.empty() && !is_decided)  // No spare joins.
       adopt_tree(without(now_.root, "spares"), now_.lists, others);
+    if (base_->placement) return;  // Another number of machines moves the ideal services.
     if (base_->spares != 0 || !base_->groups.empty() || base_->promise.survives > 0U) return;
     for (std::uint32_t n = std::max(base_->protocol->min_nodes, 1U); n < base_->nodes; ++n) {
       auto lists = std::make_shared<Lists>(*now_.lists);

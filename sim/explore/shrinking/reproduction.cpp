@@ -35,7 +35,8 @@ std::vector<Trigger> triggers_of(const Scenario& s) {
   std::vector<Trigger> triggers;
   for (std::size_t i = 0; i < s.chaos.size(); ++i) {
     if (s.chaos[i].after.empty()) continue;
-    auto when = parse_formula(s.chaos[i].after, words_of_properties(*s.protocol, s.groups));
+    auto when = parse_formula(s.chaos[i].after,
+                              words_of_properties(*s.protocol, s.groups, s.placement.get()));
     SEEDBED_ASSERT(when.value.has_value(), "a trigger that was read is invalid: {}", when.error);
     triggers.push_back({i, std::move(*when.value)});
   }
@@ -168,7 +169,7 @@ ReproductionSize size_of(const Reproduction& r) {
   ReproductionSize size;
   for (const FaultRecord& record : run.chaos().records()) size.faults += !record.on.empty();
   size.operations = run.world().history().invocations();
-  size.nodes = scenario->servers();
+  size.nodes = scenario->placement ? scenario->placement->machines : scenario->servers();
   const Decisions& decisions = scenario->world.network.decisions;
   size.decisions = decisions == nullptr ? 0 : decisions->size();
   size.simulated = run.world().now() - Time{};

@@ -7,6 +7,7 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/shrinking/shrink.h"
+#include "sim/explore/shrinking/smaller_designs.h"
 #include "sim/scenario/yaml/units.h"
 #include "sim/scenario/yaml/yaml_line.h"
 
@@ -17,6 +18,7 @@ namespace {
 constexpr std::size_t kFewSeeds = 4;  // what makes the failure rare makes all that follows hard
 constexpr std::size_t kManySeeds = 50;
 constexpr std::size_t kHowEverRare = 2000;
+constexpr std::size_t kSeedsOfAnotherForm = 300;
 constexpr int kMostRoundsOfSteps = 3;
 constexpr std::uint32_t kFewNodes = 5;  // a person can follow them
 
@@ -36,6 +38,7 @@ class Simplifier {
       now_.root = with(now_.root, "calm", to_text(scenario_of(now_)->calm));
     }
     without_progress();
+    prefer_ideal_services();
     shorten();
     for (int round = 0; round < kMostRoundsOfSteps; ++round) {
       const YamlNode before = now_.root;
@@ -88,6 +91,11 @@ class Simplifier {
     const auto found = failing_(candidates.size() * tries, make);
     if (found) now_ = candidate(*found);
     return found.has_value();
+  }
+
+  /// Nothing of the failing run carries over to the other form, so it must be found anew.
+  void prefer_ideal_services() {
+    adopt(shrinking::with_ideal_services(now_.root, *scenario_of(now_)), kSeedsOfAnotherForm);
   }
 
   /// A correct system need not acknowledge any of the few operations that will be left.
@@ -175,10 +183,17 @@ class Simplifier {
   void fewer_nodes() {
     const std::shared_ptr<Scenario> scenario = scenario_of(now_);
     if (scenario->promise.survives > 0U) return;  // Fewer servers need not survive as many losses.
+    if (scenario->placement) return fewer_components();
     if (now_.root.find("compose") != nullptr) return;  // Its services are not listed here.
     if (now_.root.find("groups") != nullptr) return fewer_in_groups(*scenario);
     if (!scenario->groups.empty()) return fewer_instances(*scenario);
     fewer_servers(*scenario, "nodes", std::max(scenario->protocol->min_nodes, 1U), scenario->nodes);
+  }
+
+  void fewer_components() {
+    for (const detail::ComponentInfo& kind : scenario_of(now_)->protocol->components)
+      adopt(shrinking::with_fewer_instances(now_.root, *scenario_of(now_), kind), kManySeeds);
+    adopt(shrinking::with_fewer_machines(now_.root, *scenario_of(now_)), kManySeeds);
   }
 
   /// The first groups, with so many nodes each and no more.

@@ -166,7 +166,9 @@ std::vector<Change> changes_between(const DescribedState& before, const Describe
                          abridged(before.items(was.mapped()), after.items(part))});
     }
   }
-  for (const auto& [path, part] : old) changes.push_back({path, before.value(part), ""});
+  for (const auto& [path, part] : old) {
+    if (before.raw(part) != "none") changes.push_back({path, before.value(part), ""});
+  }
   return changes;
 }
 

@@ -28,6 +28,22 @@ void Record::Log::on_send(const MessageKey& key, const PayloadHeader& message, c
   if (messages().size() > sent.size()) sent.push_back({key, event()});
 }
 
+void Record::Log::on_event(std::uint64_t number, Time now, const Event& event,
+                           const PayloadHeader* payload, std::uint64_t digest) {
+  MessageLog::on_event(number, now, event, payload, digest);
+  component = event.service();
+}
+
+void Record::Log::on_turn(const Event& event, const PayloadHeader* payload) {
+  MessageLog::on_turn(event, payload);
+  component = event.service();
+}
+
+static bool only_replicates(const World& world, const Record::Effects& effects) {
+  return world.placement() != nullptr && effects.notes.empty() &&
+         (*world.placement())[effects.component].replication != nullptr;
+}
+
 Record::Record(Run run, std::uint64_t first, std::uint64_t last)
     : run_(std::move(run)), log_(run_.world(), MessageLog::Window{}) {
   const World& world = run_.world();
@@ -41,6 +57,7 @@ Record::Record(Run run, std::uint64_t first, std::uint64_t last)
   end_ = world.now();
   for (NodeId n{1}; is_server(n); ++n.value) {
     if (!world.is_up(n)) down_.push_back(n);
+    else if (world.placement() != nullptr) states_[n] = state_of(run_, n);
   }
   await_disk();
   run_.observe(nullptr);
@@ -57,7 +74,11 @@ bool Record::step() {
 
   const NodeId node = log_.handlers().back().node;
   Effects effects{.clock = world.clock(node).wall(world.now())};
-  if (auto state = is_server(node) ? state_of(run_, node) : DescribedState{}; !state.empty()) {
+  effects.component = log_.component;
+  effects.notes = std::exchange(log_.notes, {});
+  // Most events of a design only replicate its services, and the explanation shows none of those.
+  const bool is_shown = is_server(node) && !only_replicates(world, effects);
+  if (auto state = is_shown ? state_of(run_, node) : DescribedState{}; !state.empty()) {
     if (!states_[node].empty()) effects.changes = changes_between(states_[node], state);
     states_[node] = std::move(state);
   }

@@ -31,6 +31,8 @@ class Record {
     std::optional<OperationId> invoked;
     Time clock;                    // The node's wall clock.
     std::size_t previous = kNone;  // The previous handler on the same node.
+    ServiceId component = {};
+    std::vector<detail::CallNote> notes = {};  // Only a design has any.
   };
   /// A message's key, as used in decisions, and the event in which it was sent.
   struct Sent {
@@ -76,7 +78,13 @@ class Record {
     using MessageLog::MessageLog;
     void on_send(const MessageKey& key, const PayloadHeader& message, const Fate& fate,
                  bool cut) override;
+    void on_note(const detail::CallNote& note) override { notes.push_back(note); }
+    void on_event(std::uint64_t number, Time now, const Event& event, const PayloadHeader* payload,
+                  std::uint64_t digest) override;
+    void on_turn(const Event& event, const PayloadHeader* payload) override;
+    ServiceId component;  // That of the last handler.
     std::vector<Sent> sent;
+    std::vector<detail::CallNote> notes;  // Those of the last event.
   };
   bool step();
   void follow_writes(std::size_t earlier_faults);

@@ -4,6 +4,7 @@
 
 #include "sim/explore/runtime_search.h"
 #include "sim/explore/why/but_for.h"
+#include "sim/explore/why/call_story.h"
 #include "sim/explore/why/confirmation.h"
 
 namespace seedbed {
@@ -95,7 +96,7 @@ Mattered find_out(const Past& past, const Record& record, const Focus& focus, Re
   }
   mattered.clocks = needs_clocks(record, mattered, recurs);
   confirm_causes(past, record, recurs, budget, mattered);
-  if (!tests_messages) return mattered;
+  if (!tests_messages || detail::is_about_calls(record, focus)) return mattered;
   for (const bool of_subjects : {true, false}) {
     for (std::size_t m = record.messages().size(); m-- > 0 && is_left(budget);) {
       const Record::Message& message = record.messages()[m];
@@ -111,16 +112,18 @@ Mattered find_out(const Past& past, const Record& record, const Focus& focus, Re
 
 void explain(const Record& record, const Focus& focus, const Mattered& mattered,
              const std::vector<Operation>& history, const WhyBudget& budget, Why& found) {
+  const bool has_calls = detail::is_about_calls(record, focus);
   std::vector<StoryLine> repeats;
   if (is_liveness(record.scenario(), focus.violation())) {
     found.summary = stall_of(record, focus, history);
-    repeats = repeats_of(record, focus);
+    if (!has_calls) repeats = repeats_of(record, focus);
   }
   const std::vector<std::string> causes = causes_of(record, focus, mattered);
   found.summary.insert(found.summary.begin(), causes.begin(), causes.end());
   found.subjects = focus.subjects();
-  found.story = tell(record, focus, mattered, budget.lines - std::min(budget.lines, repeats.size()),
-                     budget.is_brief);
+  const std::size_t lines = budget.lines - std::min(budget.lines, repeats.size());
+  found.story = has_calls ? detail::tell_calls(record, focus, mattered, lines)
+                          : tell(record, focus, mattered, lines, budget.is_brief);
   for (StoryLine& repeat : repeats) {
     const auto at = std::ranges::lower_bound(found.story, repeat.event, {}, &StoryLine::event);
     if (at == found.story.end() || at->event != repeat.event)

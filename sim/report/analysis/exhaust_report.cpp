@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 #include <nlohmann/json.hpp>
+#include <ranges>
 #include <sstream>
 #include <vector>
 
@@ -135,13 +136,14 @@ std::string labelled(std::string_view label, std::size_t indent, const std::stri
   return out + '\n';
 }
 
-std::string steps_text(const ExhaustResult& result) {
+std::string steps_text(const ExhaustResult& result,
+                       const std::vector<std::vector<ScheduleStep>>& steps) {
   std::string out;
-  for (std::size_t i = 0; i < result.steps.size(); ++i) {
+  for (std::size_t i = 0; i < steps.size(); ++i) {
     std::vector<std::string> parts;
-    for (const ScheduleStep& step : result.steps[i]) {
+    for (const ScheduleStep& step : steps[i]) {
       // The text leaves out the syncs that complete at once, which are the normal case.
-      const bool is_joined = i == 0 || &step != &result.steps[i].front();
+      const bool is_joined = i == 0 || &step != &steps[i].front();
       if (is_joined && step.action == Stepper::Action::kSync) continue;
       parts.push_back(text_of(step, result.scenario->node_names()) +
                       (is_joined && step.kept == 0 ? " before its disk syncs" : ""));
@@ -224,8 +226,12 @@ std::string exhaust_headline(const ExhaustResult& result) {
 }
 
 std::string exhaust_details(const ExhaustResult& result) {
-  std::string out = steps_text(result);
+  std::string out = steps_text(result, result.steps);
   if (result.violation) out += labelled("", 6, "=> " + result.violation->message);
+  for (const ExhaustResult::Goal& goal : result.goals) {
+    if (result.violation) break;
+    out += steps_text(result, goal.steps) + labelled("", 6, fmt::format("=> {} holds", goal.name));
+  }
   if (!out.empty()) out += '\n';
   const auto add = [&](std::string_view label, const std::vector<std::string>& lines) {
     for (const std::string& line : lines) {
@@ -233,6 +239,9 @@ std::string exhaust_details(const ExhaustResult& result) {
     }
   };
   const ExhaustProgress& progress = result.progress;
+  if (result.given_steps > 0)
+    add("  start",
+        {fmt::format("after the {} of `schedule`", count_of(result.given_steps, "step"))});
   add("  bounds", {bounds_text(result)});
   add("  explored", {fmt::format("{}, {}, depth {}", count_of(progress.states, "state"),
                                  count_of(progress.transitions, "transition"), progress.depth)});
@@ -258,6 +267,12 @@ std::string exhaust_json(const ExhaustResult& result, const ExhaustExtras& extra
   ExhaustJson interchangeable = ExhaustJson::array();
   for (const auto& group : result.interchangeable)
     interchangeable.push_back(names_in(group, result));
+  ExhaustJson goals = ExhaustJson::array();
+  for (const ExhaustResult::Goal& goal : result.goals) {
+    goals.push_back({{"name", goal.name}, {"schedule", ExhaustJson::array()}});
+    for (const ScheduleStep& step : goal.steps | std::views::join)
+      goals.back()["schedule"].push_back(text_of(step, scenario.node_names()));
+  }
   const ExhaustJson json = {{"scenario", scenario.name},
                             {"protocol", scenario.protocol->name},
                             {"mutant", scenario.mutant},
@@ -280,6 +295,7 @@ std::string exhaust_json(const ExhaustResult& result, const ExhaustExtras& extra
                             {"checked", result.checked},
                             {"not_checked", not_checked},
                             {"gaps", result.gaps},
+                            {"goals", goals},
                             {"actions_not_taken", result.untaken_actions},
                             {"not_covered", exclusions(result)},
                             {"counterexample", counterexample_json(result, extras)}};

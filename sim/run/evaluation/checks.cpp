@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/run/design_nodes.h"
 #include "sim/run/evaluation/bad_news.h"
 #include "sim/run/evaluation/disturbances.h"
 #include "sim/run/evaluation/durability.h"
@@ -45,7 +46,9 @@ std::vector<CheckOutcome> outcomes_of(const Run& run, const std::vector<Operatio
   std::vector<CheckOutcome> outcomes;
   const auto add = [&](const auto& check) { outcomes.push_back(c.outcome_of(check)); };
   if (!c.ending().not_simulated.empty()) add(verdict::kSimulation);
-  std::ranges::for_each(scenario.protocol->invariants, add);
+  for (const InvariantInfo& invariant : scenario.protocol->invariants) {
+    if (!detail::is_for_another_form(scenario, invariant)) add(invariant);
+  }
   outcomes.emplace_back(as_found(run, "assert"));
   if (!c.ending().untaken_step.empty()) add(verdict::kSchedule);
   if (scenario.workload) {

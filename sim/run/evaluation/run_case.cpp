@@ -24,9 +24,8 @@ namespace seedbed::detail {
 namespace {
 
 bool is_checked_by_default(const Scenario& scenario, const WorkloadCheck& check) {
-  const auto promises = scenario.protocol->promises;
-  if (promises == nullptr || scenario.workload->kind != &kKvWorkload) return !check.only_if_listed;
-  return list_contains(promises(scenario.parameters), check.name);
+  const auto promised = promised_checks(scenario);
+  return promised ? list_contains(*promised, check.name) : !check.only_if_listed;
 }
 
 std::string why_progress_is_off(const Scenario& scenario) {

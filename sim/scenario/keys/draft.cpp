@@ -8,6 +8,7 @@
 #include "sim/scenario/keys/allow_form.h"
 #include "sim/scenario/keys/chaos_form.h"
 #include "sim/scenario/keys/compare_form.h"
+#include "sim/scenario/keys/components_form.h"
 #include "sim/scenario/keys/decisions_form.h"
 #include "sim/scenario/keys/exhaust_form.h"
 #include "sim/scenario/keys/extra_operations_form.h"
@@ -70,6 +71,8 @@ Who who_of(const Draft& draft) {
     who.nodes = 0;
     for (const NodeGroup& g : *groups) who.nodes += g.count;
   }
+  who.placement = draft.scenario.placement.get();
+  if (who.placement != nullptr) who.nodes = who.placement->servers;
   who.spares = draft.scenario.spares;
   who.first_node = draft.scenario.first_node;
   who.host_names = draft.scenario.host_names;
@@ -81,11 +84,11 @@ Who who_of(const Draft& draft) {
   }
   who.protocol = draft.scenario.protocol;
   who.certain = draft.errors != nullptr && who.protocol != nullptr &&
+                (who.protocol->components.empty() || who.placement != nullptr) &&
                 !(draft.groups && (draft.nodes || draft.groups->empty())) &&
-                draft.errors->clean("nodes") &&
-                draft.errors->clean("groups") && draft.errors->clean("spares") &&
-                draft.errors->clean("first_node") && draft.errors->clean("workload") &&
-                draft.errors->clean("network.topology");
+                draft.errors->clean("nodes") && draft.errors->clean("groups") &&
+                draft.errors->clean("spares") && draft.errors->clean("first_node") &&
+                draft.errors->clean("workload") && draft.errors->clean("network.topology");
   return who;
 }
 
@@ -100,7 +103,7 @@ void verdict_fields(F& f, Draft& d) {
   Scenario& s = d.scenario;
   const Judged judged{s.protocol, d.workload ? d.workload->kind : nullptr, d.errors == nullptr};
   f("check", s, "checks to run, and custom properties (default: all applicable checks)",
-    CheckForm{judged, d.groups ? std::span(*d.groups) : std::span<NodeGroup>()});
+    CheckForm{judged, d.groups ? std::span(*d.groups) : std::span<NodeGroup>(), s.placement.get()});
   f("rules", s.rules,
     "whether to also check the protocol's internal rules, which finds bugs sooner but runs slower "
     "(default: false)");
@@ -126,6 +129,18 @@ void verdict_fields(F& f, Draft& d) {
   f("slo", s.slo,
     "service level objectives, which each run must meet and by which `bench` ranks settings",
     SloForm{});
+}
+
+template <class F>
+static void design_fields(F& f, Draft& d) {
+  detail::ServiceForm usual;
+  f("replication", usual, "of a design: the form of its services (default: ideal)",
+    detail::ReplicationForm{});
+  f("components", d,
+    "of a design: for each component by its name, its `count`, the servers that it runs `on`, its "
+    "`replicas` and its `replication`",
+    detail::ComponentsForm{d.scenario.protocol});
+  if constexpr (std::same_as<F, Reader>) detail::read_components(f.at(), usual, d);
 }
 
 template <class F>
@@ -184,6 +199,7 @@ void fields(F& f, Draft& d) {
     "cooperative fault injection: rare but legal behaviour at points marked in the protocol's code",
     FaultPointsForm{s.protocol});
   f("workload", d.workload, "clients and the operations that they issue", WorkloadForm{});
+  design_fields(f, d);
   f("network", s.world.network, "network conditions: latency, loss, topology and more",
     NetworkForm{&d});
   f("chaos", s.chaos, "faults to inject, and their schedule", ChaosForm{who_of(d)});

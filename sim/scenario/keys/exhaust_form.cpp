@@ -85,7 +85,7 @@ struct ScheduleStepForm {
     expect("node", d.node.has_value(), d.fire.has_value(), "node with a timer");
     expect("on", d.on.has_value(), d.call.has_value(), "servers of an action");
     if (d.waits) expect("waits", true, d.call.has_value(), "requests of an action");
-    if (d.nth) expect("nth", true, is_message || d.fire, "message or timer to select");
+    if (d.nth) expect("nth", true, is_message || d.fire || d.sync, "message or timer to select");
     if (d.kept) expect("kept", true, d.crash.has_value(), "crash");
     if (d.crash && who->certain && d.crash->value > who->nodes) {
       at.nearest("crash").error(fmt::format("expected a server from n1 to n{}", who->nodes));

@@ -8,8 +8,9 @@
 
 #include "sim/base/text.h"
 #include "sim/chaos/fault.h"
-#include "sim/scenario/migration/migration.h"
+#include "sim/scenario/keys/components_form.h"
 #include "sim/scenario/keys/runtime_keys.h"
+#include "sim/scenario/migration/migration.h"
 #include "sim/scenario/yaml/errors.h"
 #include "sim/workload/workload.h"
 #include "sim/world/world.h"
@@ -428,12 +429,14 @@ Scenario smallest_cluster(const Protocol& protocol, std::span<const NodeGroup> g
   return s;
 }
 
-void ask_a_process(const Scenario& cluster, std::size_t node_class, PropertyWords& words) {
-  const auto prototype = std::move(cluster.protocol->make_each(cluster.parameters).at(node_class));
-  for (std::size_t i = 0; !prototype->handled(i).empty(); ++i) {
-    if (std::ranges::count(words.messages, prototype->handled(i)) > 0) continue;
-    words.messages.push_back(prototype->handled(i));
+void add_messages(const ProcessBase& process, PropertyWords& words) {
+  for (std::size_t i = 0; !process.handled(i).empty(); ++i) {
+    if (std::ranges::count(words.messages, process.handled(i)) > 0) continue;
+    words.messages.push_back(process.handled(i));
   }
+}
+
+void ask_a_process(const Scenario& cluster, std::size_t node_class, PropertyWords& words) {
   FieldNames names(words.fields);
   const std::size_t known = words.fields.size();
   try {
@@ -445,13 +448,21 @@ void ask_a_process(const Scenario& cluster, std::size_t node_class, PropertyWord
 
 }  // namespace
 
-PropertyWords words_of_properties(const Protocol& protocol, std::span<const NodeGroup> groups) {
+PropertyWords words_of_properties(const Protocol& protocol, std::span<const NodeGroup> groups,
+                                  const detail::Placement* placement) {
   PropertyWords words;
   words.protocol = protocol.name;
   detail::runtime_keys(protocol).add_words(words);
   words.fields = {{"role", FieldValue::Kind::kWord}, {"epoch", FieldValue::Kind::kNumber}};
   const Scenario cluster = smallest_cluster(protocol, groups);
-  for (std::size_t i = 0; i <= protocol.node_classes.size(); ++i) ask_a_process(cluster, i, words);
+  for (const auto& process : protocol.make_each(cluster.parameters)) add_messages(*process, words);
+  if (!protocol.components.empty()) {
+    FieldNames names(words.fields);
+    detail::list_design_fields(cluster, placement, names);
+  } else {
+    for (std::size_t i = 0; i <= protocol.node_classes.size(); ++i)
+      ask_a_process(cluster, i, words);
+  }
   const auto add = [](std::vector<std::string_view>& to, std::span<const std::string_view> more) {
     for (const std::string_view word : more) {
       if (std::find(to.begin(), to.end(), word) == to.end()) to.push_back(word);

@@ -38,7 +38,8 @@ struct PropertyWords {
   bool has_logs = false, has_points = false;
 };
 /// A protocol that uses its groups is deployed with these, if there are any.
-PropertyWords words_of_properties(const Protocol& protocol, std::span<const NodeGroup> groups = {});
+PropertyWords words_of_properties(const Protocol& protocol, std::span<const NodeGroup> groups = {},
+                                  const detail::Placement* placement = nullptr);
 
 Parsed<temporal::Formula> parse_formula(std::string_view text, const PropertyWords& words);
 

@@ -43,6 +43,7 @@ std::shared_ptr<const Scenario> idle_version_of(const Scenario& scenario) {
   idle->nodes = scenario.nodes;
   idle->spares = scenario.spares;
   idle->groups = scenario.groups;
+  idle->placement = scenario.placement;
   idle->checks.emplace();
   idle->workload = scenario.workload;
   if (idle->workload) {

@@ -17,7 +17,7 @@ struct FormulaForm {
   void read(const Cursor& at, Formula& out) const {
     const auto text = at.scalar("a condition, such as count(role == leader) <= 1");
     if (!text || of.protocol == nullptr) return;
-    auto parsed = parse_formula(*text, words_of_properties(*of.protocol, of.groups));
+    auto parsed = parse_formula(*text, words_of_properties(*of.protocol, of.groups, of.placement));
     if (!parsed.value) return at.error(std::move(parsed.error));
     out = std::move(*parsed.value);
   }

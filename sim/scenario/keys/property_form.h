@@ -16,6 +16,7 @@ namespace seedbed {
 struct PropertyForm {
   const Protocol* protocol;
   std::span<const NodeGroup> groups = {};
+  const detail::Placement* placement = nullptr;
   void read(const Cursor& at, temporal::Property& out) const;
   Shape shape() const;
 };

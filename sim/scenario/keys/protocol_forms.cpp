@@ -392,7 +392,8 @@ void CheckForm::read(const Cursor& at, Scenario& out) const {
   std::vector<std::string> names;
   for (std::size_t i = 0; i < count; ++i) {
     if (at.item(i).node().is_map()) {
-      PropertyForm{judged.protocol, groups}.read(at.item(i), out.properties.emplace_back());
+      PropertyForm{judged.protocol, groups, placement}.read(at.item(i),
+                                                            out.properties.emplace_back());
     } else {
       CheckNameForm{judged, false}.read(at.item(i), names.emplace_back());
     }

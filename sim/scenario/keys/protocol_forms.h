@@ -83,6 +83,7 @@ bool may_name_own_test(const Judged& judged, std::string_view name);
 struct CheckForm {
   Judged judged;
   std::span<const NodeGroup> groups = {};
+  const detail::Placement* placement = nullptr;
   void read(const Cursor& at, Scenario& out) const;
   Shape shape() const;
 };

@@ -148,6 +148,7 @@ void count_nodes(const Cursor& root, Draft& draft) {
     s.nodes = static_cast<std::uint32_t>(sum);
   }
   check_count(draft.groups ? groups : root.nearest("nodes"), s);
+  if (s.placement) s.nodes = s.placement->servers;
   check_spares(root, s);
   check_topology(root, draft);
 }
@@ -218,7 +219,7 @@ void check_operations(const Cursor& root, Scenario& s) {
 void check_called_servers(const Cursor& root, const Scenario& s) {
   if (!s.workload || s.workload->server_names.empty() || !s.workload->servers.empty()) return;
   if (!root.errors().none()) return;
-  root.nearest("workload").nearest("servers").key_error("requires `protocol: servers`");
+  root.nearest("workload").nearest("servers").key_error("requires `protocol: servers` or a design");
 }
 
 void check_keys_of_maelstrom(const Cursor& root, const Scenario& s) {
@@ -331,7 +332,7 @@ void read_triggers(const Cursor& root, Scenario& s) {
   std::optional<PropertyWords> words;
   const auto read = [&](std::size_t entry, const std::string& condition, bool ends) {
     if (condition.empty()) return;
-    if (!words) words = words_of_properties(*s.protocol, s.groups);
+    if (!words) words = words_of_properties(*s.protocol, s.groups, s.placement.get());
     auto parsed = parse_formula(condition, *words);
     if (parsed.value) return s.triggers.push_back({entry, std::move(*parsed.value), ends});
     const Cursor at = root.nearest("chaos").item(entry);

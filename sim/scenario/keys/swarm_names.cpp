@@ -93,7 +93,8 @@ bool renames_nodes(const SwarmItem& item) {
   return std::ranges::any_of(item.set, [](const auto& setting) {
     const std::string& path = setting.first;
     return path == "network" || path == "workload" || path.starts_with("groups") ||
-           path.starts_with("network.topology") || path.starts_with("workload.services");
+           path.starts_with("components") || path.starts_with("network.topology") ||
+           path.starts_with("workload.services");
   });
 }
 
@@ -112,7 +113,9 @@ void check_item_faults(const Cursor& at, const Draft& draft, MessageResolver& re
     const Cursor entry = at.item(i);
     for (const std::string_view key : {"after", "ends_after"}) {
       if (entry.node().find(key) == nullptr) continue;
-      if (!words) words = words_of_properties(*draft.scenario.protocol, draft.scenario.groups);
+      if (!words)
+        words = words_of_properties(*draft.scenario.protocol, draft.scenario.groups,
+                                    draft.scenario.placement.get());
       const Cursor condition = entry.nearest(key);
       auto parsed = parse_formula(condition.node().text, *words);
       if (parsed.value) {

@@ -75,6 +75,9 @@ std::vector<std::string_view> words_for(const Who& who) {
   for (const NodeGroup& g : who.groups) {
     if (!who.host_names || g.count > 1) words.push_back(g.name);  // Host names are listed anyway.
   }
+  if (who.placement != nullptr) {
+    for (const detail::PlacedComponent& c : who.placement->components) words.push_back(c.name);
+  }
   for (const Regions::Place& r : who.regions) words.push_back(r.name);
   for (const NodeGroup& g : who.client_groups) words.push_back(g.name);
   if (who.protocol != nullptr) {
@@ -86,6 +89,19 @@ std::vector<std::string_view> words_for(const Who& who) {
   }
   for (const Keyword& k : kKeywords) words.push_back(k.name);
   return words;
+}
+
+/// The name of a kind means all its instances, and a single instance is also the first.
+std::vector<const detail::PlacedComponent*> components_named(std::string_view name,
+                                                             const Who& who) {
+  std::vector<const detail::PlacedComponent*> found;
+  if (who.placement == nullptr) return found;
+  for (const detail::PlacedComponent& c : who.placement->components) {
+    const bool is_single = c.name == c.kind->name;
+    if (name == c.name || name == c.kind->name || (is_single && name == c.name + '1'))
+      found.push_back(&c);
+  }
+  return found;
 }
 
 /// Adds the nodes that `name` lists: n3, c1, or a group. False, after a complaint or without one,
@@ -111,6 +127,11 @@ Named add_named(const Cursor& at, std::string_view name, const Who& who, std::ve
     return one_of(who.names().server(*n).value, who.servers(), 0);
   }
   if (const auto c = numbered(name, 'c')) return one_of(*c, who.clients, who.servers());
+  ServerSet hosts_of_components;
+  for (const auto* c : components_named(name, who))
+    hosts_of_components = hosts_of_components | c->nodes;
+  for (const NodeId n : hosts_of_components) out.push_back(n);
+  if (!hosts_of_components.empty()) return Named::kYes;
   std::uint32_t first = 1;
   for (const NodeGroup& g : who.groups) {
     if (g.name == name) return add(first, g.count);
@@ -175,6 +196,23 @@ bool read_role(std::string_view word, const Protocol& protocol, Selector& out) {
   return false;
 }
 
+/// A role, or one within a group or a component: "shard2.leader".
+bool read_scoped_role(const Cursor& at, std::string_view word, const Who& who, Selector& out) {
+  if (who.protocol == nullptr) return false;
+  if (read_role(word, *who.protocol, out)) return true;
+  const std::size_t dot = word.rfind('.');
+  if (dot == word.npos || !read_role(word.substr(dot + 1), *who.protocol, out)) return false;
+  const std::string_view scope = word.substr(0, dot);
+  const auto components = components_named(scope, who);
+  if (components.empty()) return add_named(at, scope, who, out.nodes) != Named::kNo;
+  if (components.size() > 1) {
+    at.error(fmt::format("{} has several instances; name one, as in {}{}", in_quotes(scope),
+                         components.front()->name, word.substr(dot)));
+  }
+  out.component = components.front()->id;
+  return true;
+}
+
 /// Of which group or role some are drawn. False after a complaint.
 bool read_pool(const Cursor& at, std::string_view name, const Who& who, Selector& out) {
   switch (add_named(at, name, who, out.nodes)) {
@@ -182,11 +220,7 @@ bool read_pool(const Cursor& at, std::string_view name, const Who& who, Selector
     case Named::kImpossible: return false;
     case Named::kNo: break;
   }
-  Selector role;
-  if (who.protocol != nullptr && read_role(name, *who.protocol, role)) {
-    out.role = role.role;
-    return true;
-  }
+  if (read_scoped_role(at, name, who, out)) return out.kind = Selector::Kind::kRandom, true;
   unknown_name(at, name, who);
   return false;
 }
@@ -230,7 +264,7 @@ void read_word_for(const Cursor& at, std::string_view word, const Who& who, Sele
   if (const auto part = drawn_part(word)) return read_drawn(at, word, *part, who, out);
   out.kind = Selector::Kind::kNodes;
   if (add_named(at, word, who, out.nodes) != Named::kNo) return;
-  if (who.protocol != nullptr && read_role(word, *who.protocol, out)) return;
+  if (read_scoped_role(at, word, who, out)) return;
   if (word == "it") {
     out.kind = Selector::Kind::kSubject;
     if (!who.has_subject)
@@ -357,7 +391,9 @@ void PartitionForm::read(const Cursor& at, PartitionShape& out) const {
     const Cursor item = at.item(i);
     Selector& side = out.sides.emplace_back();
     SelectorForm{who}.read(item, side);
-    if (side.kind == Selector::Kind::kRandom) continue;  // Its nodes are only those to draw from.
+    // Its nodes are then only those to choose from.
+    if (side.kind == Selector::Kind::kRandom || (!side.role.empty() && !side.nodes.empty()))
+      continue;
     for (const NodeId n : out.groups.emplace_back(side.nodes)) {
       if (!seen.insert(n).second) item.error("contains a node that is already in another group");
     }

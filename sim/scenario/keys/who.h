@@ -1,6 +1,6 @@
 // Names for nodes, as chaos uses them: n3, c1, clients, [n1, n2], a group, a region, a role
-// (leader, followers), all, random, random(2), random(40%), random(2 followers), minority,
-// majority. Names that can mean nobody in this scenario are errors.
+// (leader, followers, shard2.leader), a component, all, random, random(2), random(40%), random(2
+// followers), minority, majority. Names that can mean nobody in this scenario are errors.
 //
 //   Who who{.nodes = 5, .clients = 8, .groups = {}, .protocol = find_protocol("raft")};
 //   SelectorForm{&who}.read(at, fault.who);
@@ -39,6 +39,7 @@ struct Who {
   std::uint32_t first_node = 1;
   CommandLine host_names = {};  // As in Scenario.
   std::vector<NodeGroup> client_groups = {};
+  const detail::Placement* placement = nullptr;
 
   std::uint32_t servers() const { return nodes + spares; }
   NodeNames names() const { return {servers(), first_node}; }

@@ -164,7 +164,9 @@ void workload_fields(F& f, WorkloadConfig& config, const Workload* kind) {
   }
   if (kind == nullptr || std::ranges::count(kind->parameters, "servers", &Parameter::name) == 0) {
     f("servers", config.server_names,
-      "with real servers: the services or servers that clients call (default: all)", NamesForm{});
+      "with real servers: the services or servers that clients call (default: all); in a design: "
+      "the component that they call (default: the first)",
+      NamesForm{});
   }
   own_fields(f, config, kind);
   if (kind == nullptr || kind == &kKvWorkload || kind == &kTxnWorkload || kind == &kBankWorkload ||

@@ -104,6 +104,7 @@ std::string document_for(const ScenarioSource& source, const ExhaustResult& resu
     const std::string path = std::filesystem::proximate(plugin, folder).string();
     root = with(std::move(root), "plugin", text_to_line(path));
   }
+  if (!result.violation) return goal_document(std::move(root), result, result.goals.front());
   return counterexample_document(out.empty() ? "counterexample.yaml" : out, std::move(root),
                                  result);
 }
@@ -118,11 +119,12 @@ void print_exhaust_text(const ExhaustResult& result, const ExhaustOptions& optio
       fmt::format("{}  {}: {}\n", styled(result.verdict, kWords[static_cast<int>(result.verdict)]),
                   shown(result.scenario->name), headline));
   fmt::print(result_stream(), "{}", exhaust_details(result));
-  if (!result.violation) return;
+  if (!result.violation && result.goals.empty()) return;
   if (options.out.empty())
     return fmt::print(result_stream(), "\nto save the schedule as a scenario, add -o FILE\n");
-  fmt::print(result_stream(), "\nrun:    {0} run {1}\nwhy:    {0} why {1}\n", program_called(),
-             shell_quoted(options.out));
+  fmt::print(result_stream(), "\nrun:    {0} run {1}\n{2:<8}{0} {3} {1}\n", program_called(),
+             shell_quoted(options.out),
+             result.violation ? "why:" : "go on:", result.violation ? "why" : "exhaust");
 }
 
 }  // namespace
@@ -132,7 +134,7 @@ static int explore(const ExhaustOptions& options, const ScenarioSource& source) 
   const Output out = Outputs(inputs_of(*scenario)).open("--out", options.out, FileKind::kScenario);
   const ExhaustResult result = search(*scenario, options);
   ExhaustExtras extras{static_cast<double>(std::clock()) / CLOCKS_PER_SEC, "", ""};
-  if (result.violation) {
+  if (result.violation || !result.goals.empty()) {
     extras.document = document_for(source, result, out.is_file() ? options.out : "");
     extras.file = options.out;
     if (out) out.write(extras.document);
@@ -164,6 +166,7 @@ static int exhaust_command(const ExhaustOptions& options) {
   const Outcome outcome = run_repeating(
       {}, [&](Workplace&, bool) { return exit_code_of([&] { return explore(options, source); }); });
   if (outcome.exit_code) return *outcome.exit_code;
+  if (interrupted()) return kInterrupted;  // SIGTERM has reached both processes.
   const std::string message =
       fmt::format("{} in some schedule; `sweep` can show the event", death_text(outcome.death));
   if (options.json) {
@@ -192,7 +195,10 @@ void add_exhaust_command(CLI::App& app, int& exit_code) {
   command->add_option("--memory", scenario.memory,
                       "memory limit for the states, such as 2GiB (default: half of the machine's)");
   command->add_option("--depth", options.depth, "stop after the schedules of this many steps");
-  command->add_option("--out,-o", options.out, "write the counterexample as a scenario")
+  command
+      ->add_option(
+          "--out,-o", options.out,
+          "write the counterexample, or the schedule of the first `sometimes`, as a scenario")
       ->type_name("FILE");
   command->add_flag("--json", options.json, kJsonHelp);
 }

@@ -93,6 +93,10 @@ std::string explain_topic(const Topic& t) {
   return text + names_and_scenario(t);
 }
 
+std::string source_of(const InvariantInfo& i) {
+  return i.source.empty() ? "" : fmt::format(" ({})", i.source);
+}
+
 std::string explain_protocol(const Protocol& p) {
   std::string text = fmt::format("{}: {}\n{}\n\nWorkloads: {}. Requires at least {} node{}.\n",
                                  styled(Style::kBold, p.title), p.about, p.paper, workloads_of(p),
@@ -115,6 +119,11 @@ std::string explain_protocol(const Protocol& p) {
   }
   if (!p.variants.empty()) text += heading("variants (variant:)");
   for (const VariantInfo& v : p.variants) text += fmt::format("  {}: {}\n", v.name, v.about);
+  if (!p.components.empty()) text += heading("components (components:)");
+  for (const detail::ComponentInfo& c : p.components) {
+    text += fmt::format("  {}{}{}{}\n", c.name, c.is_service() ? " (a service)" : "",
+                        c.about.empty() ? "" : ": ", c.about);
+  }
   text += heading("roles (node selectors for faults)");
   for (const RoleInfo& r : p.roles) {
     text += fmt::format("  {}{}{}", r.name, r.plural.empty() ? "" : ", ", r.plural);
@@ -122,7 +131,7 @@ std::string explain_protocol(const Protocol& p) {
   }
   text += heading("invariants");
   for (const InvariantInfo& i : p.invariants) {
-    text += fmt::format("  {}: {} ({})\n", i.name, i.about, i.source);
+    text += fmt::format("  {}: {}{}\n", i.name, i.about, source_of(i));
   }
   text += heading("fields (for temporal properties; see `seedbed explain always`)");
   for (const PropertyWords::Field& field : words_of_properties(p).fields) {
@@ -243,11 +252,11 @@ void explain_all(std::string_view name, const ExplainOptions& options,
     if (p->name == name) add(explain_protocol(*p));
     for (const InvariantInfo& i : p->invariants) {
       if (i.name != name) continue;
-      add(fmt::format("{}: {}\nAn invariant of {}, checked {} ({}).\n",
-                      styled(Style::kBold, i.name), i.about, p->name,
+      add(fmt::format("{}: {}\nAn invariant of {}, checked {}{}.\n", styled(Style::kBold, i.name),
+                      i.about, p->name,
                       i.at_end || i.kind == InvariantKind::kLiveness ? "at the end of a run"
                                                                      : "after every event",
-                      i.source));
+                      source_of(i)));
     }
     for (const ProtocolAction& a : p->actions) {
       if (a.name == name) add(explain_action(*p, a));

@@ -260,8 +260,9 @@ void add_new_command(CLI::App& app, int& exit_code) {
   command->callback([command] {
     if (command->get_subcommands().empty()) {
       throw BadInput(
-          "new: expected 'seedbed new protocol NAME', 'seedbed new library NAME', "
-          "'seedbed new node', 'seedbed new server NAME' or 'seedbed new app'");
+          "new: expected 'seedbed new protocol NAME', 'seedbed new design NAME', "
+          "'seedbed new library NAME', 'seedbed new node', 'seedbed new server NAME' or 'seedbed "
+          "new app'");
     }
   });
   add_new_protocol_command(*command, exit_code);

@@ -1,5 +1,6 @@
-// seedbed new protocol and new library: create a starter protocol, as a separate project or in
-// Seedbed's tree, or a project that tests an existing library.
+// seedbed new protocol, new design and new library: create a starter protocol, as a separate
+// project or in Seedbed's tree, a design on a stock service, or a project that tests an existing
+// library.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -179,6 +180,11 @@ constexpr std::string_view kNextForProtocol =
     "  {0} sweep {1} --mutant keeps-nothing\n"
     "  {0} shrink {1} --mutant keeps-nothing --seed 1\n";
 
+constexpr std::string_view kNextForDesign =
+    "The mutant no-id has a deliberate bug, which a swarm finds with an ideal log and with Raft:\n"
+    "  {0} sweep {1} --swarm --until-failure --mutant no-id\n"
+    "  {0} sweep {1} --swarm --until-failure --mutant no-id --set replication=raft\n";
+
 constexpr std::string_view kNextForLibrary =
     "The mutant forgets-vote has a deliberate bug, which a swarm of random faults finds:\n"
     "  {0} sweep {1} --swarm --until-failure --mutant forgets-vote\n\n"
@@ -200,15 +206,25 @@ static int new_protocol(const NewProtocolOptions& options) {
   return kAsExpected;
 }
 
-static int new_library(const NewProtocolOptions& options) {
+/// Writes the templates of `kind`, and those of a protocol's project for which it has none.
+static int new_project(std::string_view kind, const NewProtocolOptions& options,
+                       std::string_view next) {
   const std::string& name = options.name;
-  check_name("library", name);
-  std::vector<NewFile> files = files_of("library/", name);
-  for (NewFile& file : files_of("protocol/project/", name)) {  // It has the .gitignore.
-    if (file.path.string().starts_with('.')) files.push_back(std::move(file));
+  check_name(kind, name);
+  std::vector<NewFile> files = files_of(fmt::format("{}/", kind), name);
+  for (NewFile& file : files_of("protocol/project/", name)) {
+    if (std::ranges::count(files, file.path, &NewFile::path) == 0) files.push_back(std::move(file));
   }
-  print_wrapped(result_stream(), write_project(options, files, kNextForLibrary));
+  print_wrapped(result_stream(), write_project(options, files, next));
   return kAsExpected;
+}
+
+static int new_design(const NewProtocolOptions& options) {
+  return new_project("design", options, kNextForDesign);
+}
+
+static int new_library(const NewProtocolOptions& options) {
+  return new_project("library", options, kNextForLibrary);
 }
 
 void add_new_protocol_command(CLI::App& app, int& exit_code) {
@@ -220,6 +236,11 @@ void add_new_protocol_command(CLI::App& app, int& exit_code) {
       "folder", options.folder,
       "output directory (default: ./NAME; inside a Seedbed checkout, the source tree itself)");
   add_archive_options(*command, options.archive);
+  auto [design, design_options] = add_command(
+      app, "design", "Create a design from components and a stock service", new_design, exit_code);
+  design->add_option("name", design_options.name, "name of the design, such as ledger")->required();
+  design->add_option("folder", design_options.folder, "output directory (default: ./NAME)");
+  add_archive_options(*design, design_options.archive);
   auto [library, library_options] =
       add_command(app, "library", "Create an adapter that tests a C or C++ library in process",
                   new_library, exit_code);

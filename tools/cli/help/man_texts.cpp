@@ -175,6 +175,14 @@ constexpr ManText kManTexts[] = {
      {{{"Create the project in ./relay", "new protocol relay"},
        {"Run it after building it with CMake",
         "run relay/relay.yaml --plugin relay/build/librelay.so"}}}},
+    {"new design",
+     "Creates a CMake project with transactions on a shared log, written as sequential code, with "
+     "a "
+     "mutant, a scenario, tests and CI configuration. The scenario chooses whether the log is one "
+     "ideal object or a Raft group.",
+     {{{"Create the project in ./ledger", "new design ledger"},
+       {"Test it after building it with CMake",
+        "sweep ledger/ledger.yaml --plugin ledger/build/libledger.so --swarm"}}}},
     {"new library",
      "Creates a CMake project with a small Raft library in C, the adapter that runs it in the "
      "simulator, a scenario, tests and CI configuration. Replace the library with your own.",

@@ -8,7 +8,8 @@
 
 namespace seedbed::cli {
 
-/// Prints the digest after so many events, and each node's state, on lines that begin with `mark`.
+/// Prints the digest after a number of events, and each node's state, on lines that begin with
+/// `mark`.
 void print_states_after(Run& run, std::uint64_t events, std::string_view mark = "");
 /// Prints a binary word for each line that the trace would have.
 void print_line_hashes(Run& run);

@@ -23,7 +23,7 @@ struct RunOptions {
   bool digest_only = false;                  // without judging
   bool in_process = false;                   // without limits; a crash ends the program
   std::optional<std::uint64_t> break_at;     // for a debugger: an event
-  std::optional<std::uint64_t> state_after;  // only that, after so many events
+  std::optional<std::uint64_t> state_after;  // Print only the state after this many events.
   bool line_hashes = false;                  // These two serve `diff`: see diff_passes.h.
   std::optional<std::uint64_t> around;
   DataOptions data;

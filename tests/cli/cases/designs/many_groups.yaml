@@ -1,0 +1,1 @@
+../../../plugin/many_groups.yaml

@@ -1,0 +1,1 @@
+../../../plugin/percolator-small-world.yaml

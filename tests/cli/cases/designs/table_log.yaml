@@ -1,0 +1,1 @@
+../../../plugin/table_log.yaml
