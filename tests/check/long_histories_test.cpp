@@ -5,11 +5,13 @@
 #include <gtest/gtest.h>
 
 #include <bitset>
+#include <deque>
 #include <map>
 
 #include "sim/base/rng.h"
 #include "sim/check/history/check_report.h"
 #include "sim/check/history/recorded.h"
+#include "sim/check/linearizability/linearize.h"
 #include "sim/check/transactions/causality.h"
 #include "sim/check/transactions/order_solver.h"
 
@@ -275,6 +277,31 @@ TEST(LongHistories, TimeoutsDoNotMultiplyTheSearchForALinearization) {
   EXPECT_EQ(judged("multi-register", "", false, linear(100, 2000)).verdict, Verdict::kPass);
   // A failed search visits every configuration of the concurrent writes.
   EXPECT_EQ(judged("multi-register", "", true, linear(200, 2000), 1200).verdict, Verdict::kFail);
+}
+
+TEST(LongHistories, TimeoutsDoNotMultiplyTheSearchOfAFailingLock) {
+  const std::uint32_t owners = 500;
+  std::deque<Act> acts;
+  std::vector<Call<Act>> calls;
+  const auto add = [&](Lock::Code code, std::uint32_t owner, bool returns) {
+    const std::uint64_t at = 2 * calls.size() + 1;
+    calls.push_back({&acts.emplace_back(Act{code, owner, Lock::kUnfenced}), at,
+                     returns ? at + 1 : Call<Act>::kNever});
+  };
+  for (std::uint32_t owner = 0; owner < owners; ++owner) {
+    add(Lock::kAcquire, owner, true);
+    add(Lock::kRelease, owner, owner % 2 == 0);
+    if (owner % 2 == 0) add(Lock::kAcquire, owner, false);
+  }
+  const auto verdict = [&] {
+    const SearchBudget budget{.steps = 10 * calls.size()};
+    Meter meter(budget);
+    return linearize(Lock(), std::span<const Call<Act>>(calls), meter).verdict;
+  };
+  add(Lock::kAcquire, owners, true);
+  EXPECT_EQ(verdict(), Verdict::kPass);
+  add(Lock::kAcquire, owners + 1, true);
+  EXPECT_EQ(verdict(), Verdict::kFail);
 }
 
 TEST(LongHistories, AFailureOutlastsABudgetThatEndsWhileItIsExplained) {

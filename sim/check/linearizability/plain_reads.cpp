@@ -87,7 +87,7 @@ std::vector<std::uint64_t> deadlines_of(const Lock& /*model*/, std::span<const C
   std::vector<std::uint64_t> deadlines(calls.size(), Call<Act>::kNever);
   for (const std::uint32_t i : acquires) {
     const auto [last, previous] = last_releases[calls[i].op->x];
-    if (!last) deadlines[i] = 0;
+    if (!last || last->returned < invoked(i)) deadlines[i] = 0;
     if (!last || has_returned(*last) || (previous && previous->returned > invoked(i))) continue;
     const auto later = std::ranges::upper_bound(acquires, calls[i].returned, {}, invoked);
     const std::uint64_t needed = first_return[static_cast<std::size_t>(later - acquires.begin())];

@@ -14,7 +14,6 @@
 
 #include "sim/protocol/builder.h"
 #include "sim/protocol/design/components.h"
-#include "sim/protocol/design/ideal.h"
 #include "sim/protocol/design/invariants.h"
 
 namespace seedbed {
@@ -163,7 +162,7 @@ class DesignBuilder {
     DesignBuilder next = watching<detail::ServiceProcess, ActsAsOneCopy>(ActsAsOneCopy::kAbout, "")
                              .exclude(faults::kWipe)
                              .exclude(faults::kSyncLies);
-    for (const FaultPointInfo& point : detail::kIdealFaultPoints)
+    for (const FaultPointInfo& point : detail::kCallFaultPoints)
       next.builder_.lists.fault_points.add(point);
     for (const RoleInfo role : {RoleInfo{"leader", "leaders"}, RoleInfo{"follower", "followers"}}) {
       if (std::ranges::count(roles_.view(), role.name, &RoleInfo::name) == 0) next.roles_.add(role);

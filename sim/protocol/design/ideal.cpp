@@ -1,19 +1,14 @@
 #include "sim/protocol/design/ideal.h"
 
-#include "sim/protocol/design/messages.h"
+#include "sim/world/process.h"
 
 namespace seedbed::detail {
 
 namespace {
 
-struct LateCall {
-  Boxed command;
-};
-
-class IdealForm final : public Process<IdealForm, LateCall>, public Replication {
+class IdealForm final : public Process<IdealForm>, public Replication {
  public:
   void start(Context& ctx, const Recovered& /*disk*/) { boot_ = ctx.incarnation(); }
-  void on(Context& ctx, const LateCall& late) { state().apply(ctx, 0, late.command, true); }
   std::string_view role() const override { return "leader"; }
   void identify(StateHasher& /*h*/) const override {}  // The node's identity has the boot.
 
@@ -24,21 +19,10 @@ class IdealForm final : public Process<IdealForm, LateCall>, public Replication 
   }
   std::uint64_t leadership() const override { return boot_; }
   void submit(Context& ctx, const Boxed& command) override {
-    const auto& [lost, late, repeated, unanswered] = kIdealFaultPoints;
-    if (command.get_if<AnyCall>() == nullptr) return state().apply(ctx, 0, command, true);
-    if (ctx.maybe(lost.name)) return;
-    if (ctx.maybe(late.name)) return apply_later(ctx, command);
-    if (ctx.maybe(repeated.name)) apply_later(ctx, command);
-    state().apply(ctx, 0, command, !ctx.maybe(unanswered.name));
+    state().apply(ctx, 0, command, /*responds=*/true);
   }
 
  private:
-  /// Each order of magnitude is about as likely as another.
-  static void apply_later(Context& ctx, const Boxed& command) {
-    const Duration most = 2_s / (std::int64_t{1} << ctx.rng().below(10));
-    ctx.after(ctx.rng().between({most / 2, most}), LateCall{command});
-  }
-
   std::uint32_t boot_ = 0;
 };
 

@@ -7,6 +7,22 @@
 
 namespace seedbed::detail {
 
+namespace {
+
+struct LateCall {
+  Boxed call;
+};
+
+constexpr std::array kTimersOfServices = {&kPayloadType<AlarmDue>, &kPayloadType<LateCall>};
+
+/// Each order of magnitude is about as likely as another.
+void submit_later(Context& ctx, const Boxed& call) {
+  const Duration most = 2_s / (std::int64_t{1} << ctx.rng().below(10));
+  ctx.after(ctx.rng().between({most / 2, most}), LateCall{call});
+}
+
+}  // namespace
+
 ServiceProcess::ServiceProcess(const ComponentInfo& kind, const ComponentInfo::Settings& settings,
                                std::unique_ptr<Replication> form)
     : kind_(&kind), state_(kind.make_machine(), settings), form_(std::move(form)) {}
@@ -26,8 +42,10 @@ void ServiceProcess::handle(Context& ctx, const Envelope& from, const PayloadHea
   just_applied_.clear();
   form_->attach(*this);
   if (const OperationType* type = operation_of(*payload.type)) {
+    if (form_->leadership() != 0) receive(ctx, Boxed::of(type->open(from.from, payload.object())));
+  } else if (payload.type == &kPayloadType<LateCall>) {
     if (form_->leadership() != 0)
-      form_->submit(ctx, Boxed::of(type->open(from.from, payload.object())));
+      form_->submit(ctx, static_cast<const LateCall*>(payload.object())->call);
   } else if (payload.type == &kPayloadType<AlarmDue>) {
     if (form_->leadership() != 0)
       form_->submit(ctx, Boxed::of(*static_cast<const AlarmDue*>(payload.object())));
@@ -37,13 +55,21 @@ void ServiceProcess::handle(Context& ctx, const Envelope& from, const PayloadHea
   time_alarms(ctx);
 }
 
+void ServiceProcess::receive(Context& ctx, const Boxed& call) {
+  const auto& [lost, late, repeated, unanswered] = kCallFaultPoints;
+  if (ctx.maybe(lost.name)) return;
+  if (ctx.maybe(late.name)) return submit_later(ctx, call);
+  if (ctx.maybe(repeated.name)) submit_later(ctx, call);
+  form_->submit(ctx, call);
+}
+
 void ServiceProcess::apply(Context& ctx, std::uint64_t index, const Boxed& command, bool responds) {
   const ServiceState::Effect effect = state_.apply(command);
   just_applied_.push_back({index, command, effect});
-  if (effect.operation.empty() || (!responds && index != 0)) return;
+  if (effect.operation.empty() || !responds) return;
   AnyCall call{{ctx.self(), id_}, {}, effect.operation};  // An alarm has no caller.
   if (const auto* made = command.get_if<AnyCall>()) call = *made;
-  if (!responds) call.call.boot = 0;
+  if (call.call.boot != 0 && ctx.maybe(kCallFaultPoints.back().name)) call.call.boot = 0;
   respond(ctx, call, effect.result, /*waits_for_disk=*/false);
 }
 
@@ -74,20 +100,23 @@ const OperationType* ServiceProcess::operation_of(const PayloadType& type) const
 }
 
 bool ServiceProcess::handles(const PayloadType& type) const {
-  return operation_of(type) != nullptr || &type == &kPayloadType<AlarmDue> ||
+  return operation_of(type) != nullptr || std::ranges::count(kTimersOfServices, &type) > 0 ||
          form_->process().handles(type);
 }
 
-// The list has the operations, then the alarm, and then the types of the form.
+// The list has the operations, then the timers, and then the types of the form.
 std::string_view ServiceProcess::handled(std::size_t i) const {
   const std::span<const OperationType> all = state_.machine().operations();
   if (i < all.size()) return all[i].request->name;
-  return i == all.size() ? kNameOf<AlarmDue> : form_->process().handled(i - all.size() - 1);
+  i -= all.size();
+  return i < kTimersOfServices.size() ? kTimersOfServices[i]->name
+                                      : form_->process().handled(i - kTimersOfServices.size());
 }
 
 bool ServiceProcess::has_sender(std::size_t i) const {
   const std::size_t operations = state_.machine().operations().size();
-  return i < operations || (i > operations && form_->process().has_sender(i - operations - 1));
+  const std::size_t own = operations + kTimersOfServices.size();
+  return i < operations || (i >= own && form_->process().has_sender(i - own));
 }
 
 void ServiceProcess::text(std::string& out) const {

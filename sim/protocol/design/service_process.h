@@ -2,6 +2,7 @@
 // form has ordered, and times the machine's alarms while it leads.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -10,8 +11,18 @@
 
 #include "sim/protocol/design/machine.h"
 #include "sim/protocol/design/replication.h"
+#include "sim/protocol/protocol.h"
 
 namespace seedbed::detail {
+
+/// A change of leaders does these to calls, even on a perfect network. They are the only way in
+/// which an ideal service does, and make it more frequent in the other forms.
+inline constexpr std::array kCallFaultPoints = {
+    FaultPointInfo{"call_lost", "a service drops a call"},
+    FaultPointInfo{"call_late", "a service applies a call up to two seconds late"},
+    FaultPointInfo{"call_repeated", "a service applies a call now, and again later"},
+    FaultPointInfo{"response_lost", "a service applies a call without a response"},
+};
 
 class ServiceProcess final : public ProcessBase, private ReplicatedState {
  public:
@@ -65,6 +76,7 @@ class ServiceProcess final : public ProcessBase, private ReplicatedState {
   void restore(const Boxed& snapshot) override { state_.restore(snapshot); }
 
   const OperationType* operation_of(const PayloadType& type) const;
+  void receive(Context& ctx, const Boxed& call);
   void time_alarms(Context& ctx);
 
   const ComponentInfo* kind_;
