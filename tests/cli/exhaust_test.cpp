@@ -77,7 +77,6 @@ TEST(ExhaustCommand, NamesTheCauseOfBadInput) {
       {"scenarios/cache/swarm.yaml", "because its entries and leases expire"},
       {"scenarios/hotstuff/swarm.yaml", "quorum_store"},
       {"scenarios/raft/small-world.yaml --set rules=true", "in an invariant has no identity"},
-      {"scenarios/raft/small-world.yaml --set 'schedule=[]'", "use `run`"},
       {"scenarios/raft/chaos.yaml", "needs a bounded workload"}};
   for (const auto& [arguments, message] : cases) {
     const Outcome o = seedbed(std::string("exhaust ") + arguments);

@@ -20,6 +20,7 @@ constexpr const char* kBases[] = {
     "{ protocol: paxos, nodes: 5, duration: 5s, workload: { kind: kv, rate: 20/s } }",
     "{ protocol: saga, nodes: 5, duration: 5s }",
     "{ protocol: services, nodes: 4, duration: 5s }",
+    "{ protocol: percolator, plugin: design.so, duration: 4s }",
     R"({ protocol: servers, nodes: 3, duration: 30s, workload: { kind: kv },
          with: { command: sleep infinity, client: sleep infinity } })",
     R"({ protocol: servers, workload: { kind: commands, command: sleep 1 },
@@ -69,6 +70,9 @@ class YamlExamples : public ::testing::TestWithParam<std::string> {
     std::ofstream(folder_ / "tests/parallel_driver_a.sh") << "#!/bin/sh\n";
     std::filesystem::permissions(folder_ / "tests/parallel_driver_a.sh",
                                  std::filesystem::perms::owner_all);
+    const std::filesystem::path build = std::filesystem::path(binary()).parent_path().parent_path();
+    std::filesystem::create_symlink(build / "tests/examples/libpercolator_example.so",
+                                    folder_ / "design.so");
     std::ofstream(folder_ / "schema.sql") << "";
     std::ofstream(folder_ / "compose.yaml") << kComposeFile;
   }
