@@ -13,6 +13,7 @@
 #include "protocols/two_phase_commit/lock_invariants.h"
 #include "sim/check/invariant.h"
 #include "sim/check/per_node.h"
+#include "sim/protocol/design/service_process.h"
 
 namespace seedbed::commit_over_raft {
 
@@ -23,7 +24,7 @@ class Speakers {
   Speakers(const Servers<Member>& servers, const Member& any, PerNode<tpc::Life>& newest)
       : servers_(servers), any_(any), newest_(newest) {}
   const Member* operator[](NodeId group) const {
-    for (const NodeId n : any_.members(group)) {
+    for (const NodeId n : any_.journal_at(group).nodes) {
       const Member* member = servers_[n];
       if (member != nullptr && member->speaks() && member->life() == newest_[group]) return member;
     }
@@ -57,20 +58,28 @@ class OfGroups {
   PerNode<tpc::Life> newest_;
 };
 
+/// Returns the records of the replica on a member's server.
+inline const Records& replica_of(const World& world, const Member& member) {
+  using namespace seedbed::detail;
+  const ProcessBase* replica = world.process(member.self(), member.journal_at(member.self()).id);
+  const AnyMachine& machine = static_cast<const ServiceProcess*>(replica)->state().machine();
+  return static_cast<const MachineOf<Journal>&>(machine).state().records;
+}
+
 /// Whoever may have to speak next knows what the speakers before it have written: the journals of a
 /// group's members are beginnings of one another.
 class OneJournal {
  public:
   static constexpr std::string_view kName = "one_journal";
   static constexpr std::string_view kVacuousIf = "no journal record was read twice";
-  bool concerned(NodeId n, const Member& member) {
-    return member.journal().records().size() != seen_[n];
-  }
-  void after(const Servers<Member>&, NodeId n, const Member& member, Report& report) {
-    const SharedLog<tpc::Record>& mine = member.journal().records();
+  bool concerned(NodeId n, const Member& member) { return member.records().size() != seen_[n]; }
+  void after(const Servers<Member>& servers, NodeId n, const Member& member, Report& report) {
+    const Records& replica = replica_of(servers.world(), member);
+    const SharedLog<tpc::Record>& mine = member.records();
     SharedLog<tpc::Record>& first = first_[member.group()];
     std::uint64_t& seen = seen_[n];
     if (mine.size() < seen) seen = 0;  // restarted: it reads everything again
+    while (first.size() < replica.size()) first.append(replica[first.size() + 1]);
     while (seen < mine.size()) {
       ++seen;
       if (seen <= first.last_index()) report.examined();
@@ -114,9 +123,8 @@ class TransactionsFinish {
     std::map<NodeId, tpc::LogSummary> logs;
     for (const Member* member : members) {
       const Member* speaker = speakers[member->group()];
-      if (speaker == member) logs[member->group()].read(member->journal().records());
-      if (speaker == nullptr ||
-          speaker->journal().records().size() != member->journal().records().size()) {
+      if (speaker == member) logs[member->group()].read(member->records());
+      if (speaker == nullptr || speaker->records().size() != replica_of(world, *member).size()) {
         return report.fail(
             "a group has not caught up", {member->group()},
             fmt::format("long after the faults ended, the group of {} has no active leader, or has "

@@ -24,14 +24,12 @@ struct DecidesEarly : Mutant<DecidesEarly, Member> {
 
 /// Speaks as soon as it is elected, with what it has read by then.
 struct SpeaksAtOnce : Mutant<SpeaksAtOnce, Member> {
-  bool has_taken_over() const override { return true; }
+  bool reads_before_it_speaks() const override { return false; }
 };
 
-/// Reads what its group may yet lose, while another one speaks.
+/// Takes what it has proposed for a part of the journal when it is deposed.
 struct ReadsAhead : Mutant<ReadsAhead, Member> {
-  raft::Index end_of_journal() const override {
-    return speaks() ? Member::end_of_journal() : log().last_index();
-  }
+  bool discards_unconfirmed_records() const override { return false; }
 };
 
 /// Answers that it knows nothing of a transaction, without asking whether it still speaks.

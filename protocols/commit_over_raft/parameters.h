@@ -63,6 +63,7 @@ struct Parameters {
     p.inquiry_timeout = inquiry_timeout;
     return p;
   }
+  /// For validation. The journal's replicas get these parameters by their names.
   raft::Parameters replication() const {
     raft::Parameters p;
     p.election_timeout = election_timeout;

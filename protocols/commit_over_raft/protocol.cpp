@@ -1,14 +1,15 @@
 // The registry's entry of two-phase commit over Raft groups.
 #include "sim/protocol/protocol.h"
 
+#include <algorithm>
 #include <array>
 
 #include "protocols/commit_over_raft/invariants.h"
 #include "protocols/commit_over_raft/mutants.h"
 #include "protocols/raft/fault_points.h"
+#include "protocols/raft/service_form.h"
 #include "protocols/two_phase_commit/fault_points.h"
-#include "sim/chaos/fault.h"
-#include "sim/protocol/tolerance.h"
+#include "sim/protocol/design/builder.h"
 #include "sim/world/leader_timeouts.h"
 
 namespace seedbed::commit_over_raft {
@@ -24,50 +25,10 @@ using Unanimity = OfGroups<tpc::Unanimity<Member>>;
 using VotesSurvive = OfGroups<tpc::VotesSurvive<Member>>;
 using LocksHeld = OfGroups<tpc::LocksHeld<Member>>;
 
-constexpr std::array kInvariants = {
-    InvariantInfo{
-        Agreement::kName,
-        "no two groups reach different outcomes for a transaction, even across leader changes",
-        "Bernstein, Hadzilacos, Goodman 1987, section 7.3 (AC1, AC2)"},
-    InvariantInfo{Unanimity::kName, "a transaction commits only if every participant voted yes",
-                  "Bernstein, Hadzilacos, Goodman 1987, section 7.3 (AC3)"},
-    InvariantInfo{VotesSurvive::kName,
-                  "a group that voted yes retains a committed transaction until the group has "
-                  "committed it locally",
-                  "Corbett et al. 2012, section 4.2.1"},
-    InvariantInfo{LocksHeld::kName,
-                  "the keys written by an in-doubt transaction stay locked until the decision",
-                  "Bernstein, Hadzilacos, Goodman 1987, section 3.4 (strict two-phase locking)"},
-    InvariantInfo{OneJournal::kName,
-                  "the members of a group read the same records in the same order",
-                  "Corbett et al. 2012, section 2.1; Ongaro and Ousterhout 2014, section 5.4.3"},
-    tpc::kTwoPhaseLocking,
-    tpc::kTransactionsFinish,
-};
-constexpr std::array<MakeWatch, 1> kWatches = {
-    &make_watch<Member, Agreement, VotesSurvive, Unanimity, LocksHeld, OneJournal,
-                OfGroups<tpc::TwoPhaseLocking<Member>>, TransactionsFinish>};
-
-constexpr std::array kMutants = {
-    MutantInfo{"votes-early", "votes yes before its group has replicated the prepare record",
-               VotesSurvive::kName, kMake<VotesEarly>, "Prepare"},
-    MutantInfo{"decides-early",
-               "sends a decision before its group has replicated the decision record",
-               Agreement::kName, kMake<DecidesEarly>, "Vote"},
-    MutantInfo{"speaks-at-once",
-               "serves requests as soon as it is elected, before it has read the whole journal",
-               Agreement::kName, kMake<SpeaksAtOnce>, "AppendEntriesReply"},
-    MutantInfo{"reads-ahead", "reads uncommitted log entries as a follower", OneJournal::kName,
-               kMake<ReadsAhead>, "AppendEntries"},
-    MutantInfo{"answers-alone",
-               "answers an inquiry about an unknown transaction without confirming that it is "
-               "still the leader",
-               Agreement::kName, kMake<AnswersAlone>, "Inquiry"},
-    MutantInfo{"releases-early", "releases its locks when it votes", LocksHeld::kName,
-               kMake<ReleasesEarly>, "Prepare"},
-    MutantInfo{"counts-majority", "commits when a majority of the participants has voted yes",
-               Unanimity::kName, kMake<CountsMajority>, "Vote"},
-};
+template <class I>
+constexpr Invariant<I> like(const InvariantInfo& info) {
+  return {info.about, info.source, info.at_end, info.kind};
+}
 
 constexpr std::array kMetrics = {
     MetricInfo{"commits", "transactions that a coordinator decided to commit"},
@@ -90,20 +51,13 @@ constexpr std::array kVariants = {
                 kPresumedAbort},
 };
 
-/// Raft's, but for those about snapshots: there are none.
+/// Those of both protocols, except the one about Raft's own clients.
 constexpr std::array kFaultPoints = [] {
-  namespace commit = tpc::fault_points;
-  std::array<FaultPointInfo, commit::kAll.size() + 5> points{};
-  std::size_t count = 0;
-  for (const FaultPointInfo& point : commit::kAll) points[count++] = point;
-  for (const FaultPointInfo& point : raft::fault_points::kAll) {
-    const bool ours = point.name == raft::fault_points::kLongTimeout ||
-                      point.name == raft::fault_points::kShortTimeout ||
-                      point.name == raft::fault_points::kEarlyHeartbeat ||
-                      point.name == raft::fault_points::kOneEntry ||
-                      point.name == raft::fault_points::kNoFollowUp;
-    if (ours) points[count++] = point;
-  }
+  std::array<FaultPointInfo, tpc::fault_points::kAll.size() + raft::fault_points::kAll.size() - 1>
+      points{};
+  std::ranges::copy_if(
+      raft::fault_points::kAll, std::ranges::copy(tpc::fault_points::kAll, points.begin()).out,
+      [](const FaultPointInfo& point) { return point.name != raft::fault_points::kNoHint; });
   return points;
 }();
 
@@ -124,33 +78,13 @@ std::optional<Duration> recovery(std::span<const Value> values, const WorldConfi
   return leader && locks ? std::optional(*leader + *locks) : std::nullopt;
 }
 
-faults::Tolerance tolerance(const Deployment& d, const WorldConfig&) {
-  using namespace faults;
-  std::vector<Need> needs;
-  for (std::uint32_t last = 0; const std::uint32_t size : d.groups) {
-    needs.push_back(Need::majority("a group", server_range(last + 1, last + size)));
-    last += size;
-  }
-  return {.needs = needs};
-}
-
-void use_groups(ProcessBase& process, std::span<const std::uint32_t> sizes) {
-  static_cast<Member&>(process).use_groups(std::make_shared<const Groups>(sizes));
-}
-
-/// What Raft rules out: a server cannot know that its disk is a new one, or that a sync lied.
-constexpr const FaultInfo* kBeyondItsModel[] = {&faults::kWipe, &faults::kSyncLies};
-
 constexpr std::array kTopics = {
     TopicInfo{"two-phase commit over Raft", "", "",
               "scenarios/commit_over_raft/not-blocked.yaml: a coordinator is killed, and the next "
               "leader of its group finishes its transactions"},
 };
 
-}  // namespace
-
-extern const Protocol kProtocol;
-constinit const Protocol kProtocol = {
+constexpr Protocol kDescription = {
     .name = "commit_over_raft",
     .title = "Two-phase commit over Raft groups",
     .paper =
@@ -164,24 +98,63 @@ constinit const Protocol kProtocol = {
         "crash leaves a transaction in doubt only until the next election.",
     .workload = "txn",
     .min_nodes = 2,
-    .max_nodes = ServerSet::kMost,
-    .parameters = kParametersOf<Parameters>,
     .variants = kVariants,
     .roles = kRoles,
-    .invariants = kInvariants,
-    .watches = kWatches,
-    .mutants = kMutants,
-    .actions = {},
-    .beyond_its_model = kBeyondItsModel,
     .metrics = kMetrics,
     .fault_points = kFaultPoints,
-    .measures = {},
     .validate = validate,
     .recovery = recovery,
-    .make = kMake<Member>,
-    .use_groups = use_groups,
     .topics = kTopics,
-    .promise = {.tolerance = tolerance},
+    .shown_first = "site.in_doubt, site.open, site.locks",
 };
+
+constexpr auto kDesign =
+    define_design<Parameters>(kDescription)
+        .component<Member>("site", "runs two-phase commit while its server leads the group",
+                           {.needs = Needs::kOne})
+        .group_service<Journal>("journal", "stores the records of a group", raft::kProtocol)
+        .invariants<Member>(
+            Invariant<Agreement>{"no two groups reach different outcomes for a transaction, even "
+                                 "across leader changes",
+                                 "Bernstein, Hadzilacos, Goodman 1987, section 7.3 (AC1, AC2)"},
+            Invariant<VotesSurvive>{"a group that voted yes retains a committed transaction until "
+                                    "the group has committed it locally",
+                                    "Corbett et al. 2012, section 4.2.1"},
+            Invariant<Unanimity>{"a transaction commits only if every participant voted yes",
+                                 "Bernstein, Hadzilacos, Goodman 1987, section 7.3 (AC3)"},
+            Invariant<LocksHeld>{
+                "the keys written by an in-doubt transaction stay locked until the decision",
+                "Bernstein, Hadzilacos, Goodman 1987, section 3.4 (strict two-phase locking)"},
+            Invariant<OneJournal>{
+                "the members of a group read the same records in the same order",
+                "Corbett et al. 2012, section 2.1; Ongaro and Ousterhout 2014, section 5.4.3"},
+            like<OfGroups<tpc::TwoPhaseLocking<Member>>>(tpc::kTwoPhaseLocking),
+            like<TransactionsFinish>(tpc::kTransactionsFinish))
+        .mutant<VotesEarly>("votes-early",
+                            "votes yes before its group has replicated the prepare record",
+                            VotesSurvive::kName, "Prepare")
+        .mutant<DecidesEarly>(
+            "decides-early", "sends a decision before its group has replicated the decision record",
+            Agreement::kName, "Vote")
+        .mutant<SpeaksAtOnce>(
+            "speaks-at-once",
+            "serves requests as soon as it is elected, before it has read the whole journal",
+            Agreement::kName, "LeaderChange")
+        .mutant<ReadsAhead>("reads-ahead", "keeps its uncommitted records when it is deposed",
+                            OneJournal::kName, "LeaderChange")
+        .mutant<AnswersAlone>("answers-alone",
+                              "answers an inquiry about an unknown transaction without confirming "
+                              "that it is still the leader",
+                              Agreement::kName, "Inquiry")
+        .mutant<ReleasesEarly>("releases-early", "releases its locks when it votes",
+                               LocksHeld::kName, "Prepare")
+        .mutant<CountsMajority>("counts-majority",
+                                "commits when a majority of the participants has voted yes",
+                                Unanimity::kName, "Vote");
+
+}  // namespace
+
+extern const Protocol kProtocol;
+constinit const Protocol kProtocol = kDesign;
 
 }  // namespace seedbed::commit_over_raft

@@ -239,7 +239,6 @@ constexpr std::array kTopics = {
 
 }  // namespace
 
-extern const Protocol kProtocol;
 constinit const Protocol kProtocol = {
     .name = "raft",
     .title = "Raft",
@@ -272,6 +271,7 @@ constinit const Protocol kProtocol = {
     .draws_may_repeat = true,
     .promise = {.serves_through = serves_through, .tolerance = tolerance},
     .replicate = make_service_form,
+    .shown_first = "voted_for, commit_index",
 };
 
 }  // namespace seedbed::raft

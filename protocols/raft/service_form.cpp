@@ -16,6 +16,7 @@ class ServiceForm final : public Server, public Replication {
   ProcessBase& process() override { return *this; }
   void join(ServerSet members) override { founded_by(members); }
   std::uint64_t leadership() const override { return accepts_proposals() ? current_term() : 0; }
+  NodeId known_leader() const override { return leader(); }
   void submit(Context& ctx, const AppData& command) override { propose(ctx, command); }
   void identify(StateHasher& h) const override { Server::identity(h); }
 

@@ -6,7 +6,7 @@ groups:
   - { name: managers, count: 3 }
   - { name: shard-a, count: 3 }
   - { name: shard-b, count: 3 }
-duration: 20s
+duration: 35s
 settle: 5s
 network: { latency: 1ms..5ms }
 fault_points: { chance: 5% }

@@ -1,13 +1,13 @@
 name: reads-ahead-aa861b88
-about: "Shrunk from reads-ahead, seed 1: n4 read an empty end record as record 1 of its group, but another member read the prepare record of n1@4.583s"
+about: "Shrunk from reads-ahead, seed 6: n4 read the end record of transaction nobody@0s at position 1 of its group's journal, but another member read the prepared record of transaction n1@4.583s"
 protocol: commit_over_raft
 mutant: reads-ahead
 groups:
   - { name: managers, count: 1 }
   - { name: shard, count: 3 }
-duration: 4.598s
+duration: 4.596s
 settle: 0s
-seed: 14
+seed: 6
 network: { latency: 1ms }
 disk: { sync: 1ms }
 workload:
@@ -16,5 +16,6 @@ workload:
   operations:
     - { at: 4.58s, client: c1, txn: "[[:r 0 nil] [:r 0 nil] [:append 0 35] [:append 0 36]]" }
 chaos:
-  - { at: 3.087s, isolate: n4, for: 1.5s }
+  - { at: 3.09s, isolate: n4, for: 1.5s }
+progress: off
 expect: { violates: one_journal }

@@ -1,13 +1,13 @@
 name: votes-early-8e1a14b6
-about: "Shrunk from votes-early, seed 1: n1@1.687s was committed, but n2 has no record of it, although it voted yes"
+about: "Shrunk from votes-early, seed 2: transaction n1@1.687s was committed, but n2 voted yes and has no record of the transaction"
 protocol: commit_over_raft
 mutant: votes-early
 groups:
   - { name: managers, count: 1 }
   - { name: shard-a, count: 1 }
-duration: 1.924s
+duration: 1.9s
 settle: 0s
-seed: 4
+seed: 2
 network: { latency: 1ms }
 disk: { sync: 1ms }
 workload:
@@ -19,4 +19,5 @@ workload:
     - { at: 1.686s, client: c1, transfer: "{:from 7, :to 5, :amount 8}" }
 chaos:
   - { at: 1.691s, crash: n2, for: 50ms }
+progress: off
 expect: { violates: votes_survive }

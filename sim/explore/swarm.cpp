@@ -188,7 +188,7 @@ class SwarmBuilder {
     if (protocol().validate == nullptr) return true;
     std::vector<Value> values = values_;
     for (const Setting& setting : settings) apply(setting, values);
-    const bool by_group = protocol().use_groups != nullptr && !scenario_.groups.empty();
+    const bool by_group = protocol().counts_groups() && !scenario_.groups.empty();
     const auto groups = static_cast<std::uint32_t>(scenario_.groups.size());
     return protocol().validate(values, by_group ? groups : nodes).empty();
   }

@@ -12,6 +12,7 @@ namespace seedbed {
 
 class ProcessBase;
 struct ProcessType;
+struct Protocol;
 
 namespace detail {
 
@@ -37,6 +38,8 @@ struct ComponentInfo {
   /// Exactly one of these is set, and the second makes the component a service.
   std::unique_ptr<ProcessBase> (*make)(const Settings& settings) = nullptr;
   std::unique_ptr<AnyMachine> (*make_machine)() = nullptr;
+  /// If it is set, the service has an instance on each of the scenario's groups, in this form.
+  const Protocol* group_form = nullptr;
 
   constexpr bool is_service() const { return make_machine != nullptr; }
 };

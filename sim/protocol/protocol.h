@@ -254,6 +254,8 @@ struct Protocol {
   std::span<const detail::ComponentInfo> components = {};
   /// Lets a design's scenario name this protocol under `replication`. It creates one replica.
   std::unique_ptr<detail::Replication> (*replicate)(std::span<const Value> parameters) = nullptr;
+  /// The described fields that a report's view of the cluster shows first: "term, voted_for".
+  std::string_view shown_first = {};
 
   // --- What only built-in protocols need
 
@@ -289,6 +291,11 @@ struct Protocol {
     return i;
   }
 
+  /// Whether the scenario's groups are more than names to it.
+  bool counts_groups() const {
+    return use_groups != nullptr ||
+           std::ranges::any_of(components, &detail::ComponentInfo::group_form);
+  }
   /// Whether the fault can affect its nodes at all.
   bool admits(const FaultInfo& fault) const { return !fault.needs_servers || network_servers; }
   /// Whether the fault is within its fault model.

@@ -3,6 +3,7 @@
 #include "sim/protocol/design/components.h"
 #include "sim/protocol/design/invariants.h"
 #include "sim/protocol/design/settings.h"
+#include "sim/run/nodes.h"
 
 namespace seedbed::detail {
 
@@ -41,16 +42,22 @@ std::shared_ptr<const ProcessBase> upgraded_service(const World& world,
 
 void add_design_servers(Run& run) {
   const Scenario& scenario = run.scenario();
-  SEEDBED_ASSERT(scenario.placement != nullptr && scenario.placement->servers == scenario.servers(),
+  SEEDBED_ASSERT(scenario.placement != nullptr && scenario.placement->servers == scenario.nodes,
                  "the scenario of a design needs a placement for its servers");
   run.world().place(scenario.placement);
-  const auto settings = design_settings(scenario, ServerVersion::of(scenario));
+  const ServerVersion usual = ServerVersion::of(scenario);
+  const auto settings = design_settings(scenario, usual);
   const std::shared_ptr<const ProcessBase> absent = make_absent_component();
   std::vector<std::vector<std::shared_ptr<const ProcessBase>>> servers(
       scenario.servers(), {scenario.placement->components.size(), absent});
   for (const PlacedComponent& component : scenario.placement->components) {
     const auto prototype = component_prototype(run, component, settings);
-    for (const NodeId n : component.nodes) servers[n.value - 1][component.id.value] = prototype;
+    for (const NodeId n : component.nodes) {
+      const ServerVersion own = initial_version(scenario, n);
+      servers[n.value - 1][component.id.value] =
+          own == usual ? prototype
+                       : component_prototype(run, component, design_settings(scenario, own));
+    }
   }
   for (auto& services : servers) run.world().add_node(std::move(services));
 }

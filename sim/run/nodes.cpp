@@ -181,20 +181,22 @@ void detail::add_nodes(Run& run) {
     run.world().add_node({std::shared_ptr<const ProcessBase>(helper())});
 }
 
+detail::ServerVersion detail::initial_version(const Scenario& scenario, NodeId server) {
+  std::uint32_t last = 0;
+  for (const NodeGroup& group : scenario.groups) {
+    last += group.count;
+    if (server.value <= last) return ServerVersion::of(scenario).changed_by(group.change);
+  }
+  return ServerVersion::of(scenario);
+}
+
 void detail::ServerUpgrades::install(Run& run) {
   const Scenario& scenario = run.scenario();
   World& world = run.world();
   const std::vector<ServerUpgrade>& upgrades = world.upgrades();
   for (; installed_ < upgrades.size(); ++installed_) {
     const auto [n, record] = upgrades[installed_];
-    const auto [entry, is_first] = versions_.try_emplace(n, ServerVersion::of(scenario));
-    ServerVersion& version = entry->second;
-    std::uint32_t before = 0;
-    for (const NodeGroup& group : scenario.groups) {
-      if (is_first && before < n.value && n.value <= before + group.count)
-        version = version.changed_by(group.change);
-      before += group.count;
-    }
+    ServerVersion& version = versions_.try_emplace(n, initial_version(scenario, n)).first->second;
     const ServerVersion next =
         version.changed_by(ServerVersion::of(*run.chaos().records().at(record).exact));
     if (std::exchange(version, next) == next) continue;

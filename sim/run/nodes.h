@@ -19,6 +19,9 @@ Deployment deployment_of(const Scenario& scenario, std::span<const std::uint32_t
 std::unique_ptr<ProcessBase> deployed(std::unique_ptr<ProcessBase> process,
                                       const Protocol& protocol, const Deployment& deployment);
 
+/// What a server runs until it is upgraded: the scenario's version, with the changes of its group.
+ServerVersion initial_version(const Scenario& scenario, NodeId server);
+
 void add_nodes(Run& run);
 
 class ServerUpgrades {

@@ -34,15 +34,20 @@ std::shared_ptr<const ProcessBase> ByzantineNodes::behaviour(std::string_view na
 }
 
 void ByzantineNodes::betray(World& w, NodeId id, Betrayal how) {
-  SEEDBED_ASSERT(w.node(id).services == 1 && !contains(id), "n{} cannot betray now", id.value);
+  const std::uint32_t services = w.node(id).services;
+  const bool replaces_process =
+      how.way == Betrayal::Way::kTwins || how.way == Betrayal::Way::kRules;
+  SEEDBED_ASSERT((services == 1 || !replaces_process) && !contains(id), "n{} cannot betray now",
+                 id.value);
   w.network_.expect_traitors();
-  Service& own = w.service(w.node(id), {});
-  const std::shared_ptr<const ProcessBase> rules =
-      how.rules != nullptr ? how.rules : w.prototypes_[own.prototype];
-  traitors_.push_back({id, std::move(how), own.prototype});
-  own.prototype = static_cast<std::uint32_t>(w.prototypes_.size());
-  w.prototypes_.push_back(rules);
-  w.types_.push_back(&kByzantineProcess);
+  traitors_.push_back({id, std::move(how), w.service(w.node(id), {}).prototype});
+  for (ServiceId s; s.value < services; ++s.value) {
+    Service& own = w.service(w.node(id), s);
+    const std::shared_ptr<const ProcessBase> usual = w.prototypes_[own.prototype];
+    own.prototype = static_cast<std::uint32_t>(w.prototypes_.size());
+    w.prototypes_.push_back(traitors_.back().how.rules ? traitors_.back().how.rules : usual);
+    w.types_.push_back(&kByzantineProcess);
+  }
   if (traitors_.back().how.way == Betrayal::Way::kTwins) return add_twin(w, id);
   if (traitors_.back().how.way != Betrayal::Way::kRules || !w.is_up(id)) return;
   w.crash(id, {});
@@ -84,7 +89,8 @@ void ByzantineNodes::repent(World& w, NodeId id) {
 bool ByzantineNodes::is_heard(const World& w, const Site& from, NodeId to) const {
   const auto traitor = find_traitor(traitors_, from.id);
   if (traitor == traitors_.end()) return true;
-  if (traitor->repents) return from.service_id != kTwin;
+  if (traitor->repents)
+    return traitor->how.way != Betrayal::Way::kTwins || from.service_id != kTwin;
   if (traitor->how.way != Betrayal::Way::kTwins) return traitor->how.way != Betrayal::Way::kSilent;
   const auto turn = static_cast<std::uint64_t>(w.now().count() / traitor->how.turn.count());
   const bool hears_twin =
@@ -139,6 +145,8 @@ void ByzantineNodes::replay_to(World& w, const Site& from, const MessageKey& key
   const std::uint64_t place = draw_for(w.config_.seed, "replays", key) % (4 * remembered.size());
   if (place >= remembered.size()) return;
   arrival.payload = remembered[place];
+  const PayloadType& type = *w.pool_.header(arrival.payload).type;
+  if (w.placement() != nullptr && !w.prototype(key.to, arrival.service()).handles(type)) return;
   w.pool_.retain(arrival.payload);
   ++w.messages_.sent;
   LinkLayer::send_to_process(
@@ -154,12 +162,13 @@ void ByzantineNodes::send(World& w, const Site& from, const MessageKey& key, Eve
     ++w.messages_.cut;
     return w.pool_.release(arrival.payload);
   }
-  arrival.head = Event::Kind::kMessage;
+  const bool may_have_twins = w.placement() == nullptr;  // Else further services are components.
+  if (may_have_twins) arrival.head = Event::Kind::kMessage;
   arrival.payload = as_told(w, key, arrival.payload);
   remember(w, key.from, key, arrival.payload);
   remember(w, key.to, key, arrival.payload);
   replay_to(w, from, key, arrival);
-  if (w.node(key.to).services > 1) {
+  if (may_have_twins && w.node(key.to).services > 1) {
     w.pool_.retain(arrival.payload);
     Event other = arrival;
     other.head = {Event::Kind::kMessage, kTwin};

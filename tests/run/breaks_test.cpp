@@ -73,6 +73,7 @@ const std::map<std::string, std::string>& seen_first_in() {
   static const std::map<std::string, std::string> kSeen = {
       {"byzantine_generals/trusts-unsigned", "NextRound"},  // says what he believes
       {"chord/finger-as-owner", "FixFingersTimer"},         // looks for owners, too
+      {"commit_over_raft/speaks-at-once", "Response"},      // would have started it
       {"crdt/draws-positions", "Have"},                     // sends the position
       {"crdt/positions-by-number", "Have"},
       {"derived_data/saves-position-apart", "boot"},  // reads what was saved

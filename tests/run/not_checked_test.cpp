@@ -15,6 +15,7 @@
 #include "sim/scenario/yaml/errors.h"
 #include "sim/workload/workload.h"
 #include "sim/world/context.h"
+#include "tests/run/placed.h"
 #include "tests/support/scenarios.h"
 
 namespace seedbed::accounting {
@@ -57,7 +58,7 @@ class EveryInvariant : public ::testing::TestWithParam<const Protocol*> {
     for (const VariantInfo& variant : protocol.variants) variants.emplace_back(variant.name);
     std::vector<std::shared_ptr<Scenario>> scenarios;
     for (const std::string& variant : variants) {
-      const auto scenario = testing::quiet(protocol, 5);
+      const auto scenario = testing::quiet_and_placed(protocol, 5);
       scenario->variant = variant;
       set_variant(*scenario);
       scenario->duration = 500_ms;
@@ -126,7 +127,7 @@ TEST_P(EveryInvariant, PassesByNameOnlyAfterAnEvaluation) {
 
 /// Nothing happens before the first event, so nothing can pass.
 TEST_P(EveryInvariant, DoesNotPassARunWithoutEvents) {
-  const Result result = judge(Simulation(testing::quiet(*GetParam(), 5)));
+  const Result result = judge(Simulation(testing::quiet_and_placed(*GetParam(), 5)));
   for (const InvariantInfo& info : GetParam()->invariants) {
     EXPECT_THAT(status(result, info.name), ::testing::StartsWith("not checked: ")) << info.name;
   }

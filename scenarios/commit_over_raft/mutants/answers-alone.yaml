@@ -12,7 +12,7 @@ groups:
 with: { inquiry_timeout: 20ms, vote_timeout: 300ms }
 duration: 10s
 settle: 5s
-seed: 17
+seed: 10
 network: { latency: 1ms..5ms, loss: 1% }
 workload: { kind: txn, clients: 4, rate: 30/s, keys: 40 }
 chaos:

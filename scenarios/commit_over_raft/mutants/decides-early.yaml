@@ -12,7 +12,7 @@ groups:
   - { name: shard-b, count: 1 }
 duration: 10s
 settle: 5s
-seed: 10
+seed: 22
 network: { latency: 1ms..5ms, loss: 3% }
 workload: { kind: txn, clients: 4, rate: 60/s, keys: 24, backoff: 0s }
 chaos:

@@ -183,7 +183,7 @@ class Simplifier {
   void fewer_nodes() {
     const std::shared_ptr<Scenario> scenario = scenario_of(now_);
     if (scenario->promise.survives > 0U) return;  // Fewer servers need not survive as many losses.
-    if (scenario->placement) return fewer_components();
+    if (scenario->placement && !scenario->protocol->counts_groups()) return fewer_components();
     if (now_.root.find("compose") != nullptr) return;  // Its services are not listed here.
     if (now_.root.find("groups") != nullptr) return fewer_in_groups(*scenario);
     if (!scenario->groups.empty()) return fewer_instances(*scenario);

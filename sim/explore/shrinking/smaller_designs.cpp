@@ -22,7 +22,9 @@ static YamlNode without_component_key(YamlNode root, std::string_view key) {
 }
 
 std::vector<YamlNode> with_ideal_services(const YamlNode& root, const Scenario& scenario) {
-  const auto is_replicated = [](const PlacedComponent& c) { return c.replication != nullptr; };
+  const auto is_replicated = [](const PlacedComponent& c) {
+    return c.replication != nullptr && c.kind->group_form == nullptr;
+  };
   if (!scenario.placement || std::ranges::none_of(scenario.placement->components, is_replicated))
     return {};
   const YamlNode ideal = without_component_key(without(root, "replication"), "replication");

@@ -236,8 +236,10 @@ bool is_about_calls(const Record& record, const Focus& focus) {
     if (type == &ServiceProcess::kType || type == &SequentialProcess::kType) continue;
     if (watch->has(focus.violation().check)) return false;
   }
+  // Without tasks, the calls are only a part of the story, and messages are the rest.
+  const auto is_of_task = [](const CallNote& note) { return note.kind != CallNote::Kind::kServes; };
   for (std::size_t h = 0; h < record.handlers().size(); ++h) {
-    if (!record.effects(h).notes.empty()) return true;
+    if (std::ranges::any_of(record.effects(h).notes, is_of_task)) return true;
   }
   return false;
 }

@@ -44,6 +44,13 @@ static bool only_replicates(const World& world, const Record::Effects& effects) 
          (*world.placement())[effects.component].replication != nullptr;
 }
 
+/// The others are those of events that only replicate.
+static void keep_own_changes(const std::string& component, std::vector<Change>& changes) {
+  std::erase_if(changes, [&](const Change& change) {
+    return change.field != "role" && change.field.substr(0, change.field.find('.')) != component;
+  });
+}
+
 Record::Record(Run run, std::uint64_t first, std::uint64_t last)
     : run_(std::move(run)), log_(run_.world(), MessageLog::Window{}) {
   const World& world = run_.world();
@@ -81,6 +88,8 @@ bool Record::step() {
   if (auto state = is_shown ? state_of(run_, node) : DescribedState{}; !state.empty()) {
     if (!states_[node].empty()) effects.changes = changes_between(states_[node], state);
     states_[node] = std::move(state);
+    if (world.placement() != nullptr && log_.handlers().back().kind != "boot")
+      keep_own_changes((*world.placement())[effects.component].name, effects.changes);
   }
   for (std::size_t i = 0; i < world.fault_points().size(); ++i) {
     const FaultPointCount& point = world.fault_points()[i];

@@ -69,13 +69,16 @@ class DesignBuilder {
   template <class M>
   constexpr DesignBuilder service(std::string_view name, std::string_view about = "",
                                   ComponentOptions options = {}) const {
-    DesignBuilder next = has_services_ ? *this : with_services();
-    ComponentInfo info = info_of<M>(name, about, options);
-    info.make_machine = []() -> std::unique_ptr<detail::AnyMachine> {
-      return std::make_unique<detail::MachineOf<M>>();
-    };
-    next.components_.add(info);
-    return next;
+    return with_service<M>(info_of<M>(name, about, options));
+  }
+  /// Adds a state machine that each of the scenario's `groups` replicates with `form`. That takes
+  /// its parameters from those of the design that have the same names.
+  template <class M>
+  constexpr DesignBuilder group_service(std::string_view name, std::string_view about,
+                                        const Protocol& form) const {
+    ComponentInfo info = info_of<M>(name, about, {});
+    info.group_form = &form;
+    return with_service<M>(info);
   }
 
   /// Adds an invariant of the component or service C (invariants.h), which must have been added.
@@ -90,6 +93,12 @@ class DesignBuilder {
     } else {
       return watching<detail::SequentialProcess, detail::ComponentInvariant<C, I>>(about, source);
     }
+  }
+
+  /// Adds several invariants of the Process P, as ProtocolBuilder::invariants does.
+  template <class P, class... I>
+  constexpr DesignBuilder invariants(Invariant<I>... each) const {
+    return with(builder_.template invariants<P>(each...));
   }
 
   /// Declares a name for `is_mutant`. `killed_by` names the check that must detect it.
@@ -154,21 +163,35 @@ class DesignBuilder {
   }
   template <class P, class I>
   constexpr DesignBuilder watching(std::string_view about, std::string_view source) const {
-    return with(builder_.template invariants<P>(Invariant<I>{about, source}));
+    return invariants<P>(Invariant<I>{about, source});
+  }
+  template <class M>
+  constexpr DesignBuilder with_service(ComponentInfo info) const {
+    DesignBuilder next = has_services_ ? *this : with_services();
+    // A role of a replica would be hidden by that of the component beside it.
+    if (info.group_form == nullptr || roles_.size == 0) next.add_roles_of_replicas();
+    info.make_machine = []() -> std::unique_ptr<detail::AnyMachine> {
+      return std::make_unique<detail::MachineOf<M>>();
+    };
+    next.components_.add(info);
+    return next;
   }
   /// No replication survives disks that forget what they have synced.
   constexpr DesignBuilder with_services() const {
     using detail::ActsAsOneCopy;
-    DesignBuilder next = watching<detail::ServiceProcess, ActsAsOneCopy>(ActsAsOneCopy::kAbout, "")
+    DesignBuilder next = watching<detail::ServiceProcess, ActsAsOneCopy>(
+                             ActsAsOneCopy::kAbout, "Schneider 1990, section 2")
                              .exclude(faults::kWipe)
                              .exclude(faults::kSyncLies);
     for (const FaultPointInfo& point : detail::kCallFaultPoints)
       next.builder_.lists.fault_points.add(point);
-    for (const RoleInfo role : {RoleInfo{"leader", "leaders"}, RoleInfo{"follower", "followers"}}) {
-      if (std::ranges::count(roles_.view(), role.name, &RoleInfo::name) == 0) next.roles_.add(role);
-    }
     next.has_services_ = true;
     return next;
+  }
+  constexpr void add_roles_of_replicas() {
+    for (const RoleInfo role : {RoleInfo{"leader", "leaders"}, RoleInfo{"follower", "followers"}}) {
+      if (std::ranges::count(roles_.view(), role.name, &RoleInfo::name) == 0) roles_.add(role);
+    }
   }
 
   Lists builder_{};

@@ -34,6 +34,35 @@ ServerSet take_in_turn(const std::vector<NodeId>& candidates, std::size_t count,
   return nodes;
 }
 
+void place_on_groups(const detail::ComponentInfo& kind, std::vector<std::uint32_t> sizes,
+                     Placement& placement) {
+  if (sizes.empty()) sizes.assign(placement.machines, 1);
+  std::uint32_t before = 0;
+  for (std::size_t i = 0; i < sizes.size(); before += sizes[i++]) {
+    placement.components.push_back(
+        {.name = fmt::format("{}{}", kind.name, i + 1),
+         .kind = &kind,
+         .id = {static_cast<std::uint8_t>(placement.components.size())},
+         .nodes = ServerSet::first(before + sizes[i]) - ServerSet::first(before),
+         .replication = kind.group_form});
+  }
+  SEEDBED_ASSERT(before == placement.machines, "the groups have {} of the {} servers", before,
+                 placement.machines);
+}
+
+/// Returns the form's parameters. Each has the value of its namesake in the design, if any.
+std::vector<Value> inherited_parameters(const Protocol& form,
+                                        const detail::DesignSettings& settings) {
+  const std::span<const Parameter> own = settings.design().parameters;
+  std::vector<Value> values;
+  for (const Parameter& parameter : form.parameters) {
+    const auto same = std::ranges::find(own, parameter.name, &Parameter::name);
+    const auto i = static_cast<std::size_t>(same - own.begin());
+    values.push_back(same == own.end() ? parameter.initial : settings.values()[i]);
+  }
+  return values;
+}
+
 }  // namespace
 
 Placement detail::place_components(const Protocol& design, std::uint32_t machines,
@@ -49,6 +78,10 @@ Placement detail::place_components(const Protocol& design, std::uint32_t machine
   for (const std::size_t i : order) {
     const ComponentInfo& kind = design.components[i];
     const ComponentPlan& plan = plans[i];
+    if (kind.group_form != nullptr) {
+      place_on_groups(kind, plan.groups, placement);
+      continue;
+    }
     const std::vector<NodeId> on = plan.on.empty() ? faults::server_range(1, machines) : plan.on;
     const std::size_t usual = kind.is_service() ? std::min(kUsualReplicas, on.size()) : on.size();
     const std::uint32_t count = plan.count.value_or(kind.count);
@@ -75,6 +108,10 @@ Placement detail::place_components(const Protocol& design, std::uint32_t machine
 std::unique_ptr<ProcessBase> detail::make_component(const PlacedComponent& component,
                                                     const ComponentInfo::Settings& settings) {
   const ComponentInfo& kind = *component.kind;
+  if (const Protocol* const form = kind.group_form) {
+    return std::make_unique<ServiceProcess>(
+        kind, settings, form->replicate(inherited_parameters(*form, *settings)));
+  }
   if (kind.is_service()) {
     const Protocol* const protocol = component.replication;
     return std::make_unique<ServiceProcess>(

@@ -29,6 +29,8 @@ struct ComponentPlan {
   /// The nodes per instance. By default, a service has three of `on`, and any other component all.
   std::optional<std::uint32_t> replicas = {};
   ServiceForm form = {};
+  /// For a service of groups, their sizes by rising node id. By default, each machine is a group.
+  std::vector<std::uint32_t> groups = {};
 };
 
 /// `plans` has one entry for each of the design's components, and clients call the one at the index

@@ -15,14 +15,17 @@ class IdealForm final : public Process<IdealForm>, public Replication {
   std::unique_ptr<Replication> clone() const override { return std::make_unique<IdealForm>(*this); }
   ProcessBase& process() override { return *this; }
   void join(ServerSet members) override {
+    self_ = *members.begin();
     SEEDBED_ASSERT(members.size() == 1, "an ideal service has {} nodes", members.size());
   }
   std::uint64_t leadership() const override { return boot_; }
+  NodeId known_leader() const override { return self_; }
   void submit(Context& ctx, const Boxed& command) override {
     state().apply(ctx, 0, command, /*responds=*/true);
   }
 
  private:
+  NodeId self_;
   std::uint32_t boot_ = 0;
 };
 

@@ -1,5 +1,18 @@
 #include "sim/protocol/design/messages.h"
 
+#include <algorithm>
+
+#include "sim/protocol/component_info.h"
+
+const seedbed::detail::PlacedComponent& seedbed::instance_on(const detail::Placement& placement,
+                                                             std::string_view kind, NodeId server) {
+  const auto found = std::ranges::find_if(placement.components, [&](const auto& component) {
+    return component.nodes.contains(server) && component.kind->name == kind;
+  });
+  SEEDBED_ASSERT(found != placement.components.end(), "n{} runs no {}", server.value, kind);
+  return *found;
+}
+
 namespace seedbed::detail {
 
 void respond(Context& ctx, const AnyCall& call, const Boxed& result, bool waits_for_disk) {

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
 
@@ -59,6 +60,19 @@ struct CallResponse {
     return result.get<CallResult<R>>().value;
   }
 };
+
+/// Asks a replica on the sender's own server for a LeaderChange now, and after each change.
+struct WatchLeader {};
+/// What a replica knows of its group. It leads in `term` if it is the `leader` itself.
+struct LeaderChange {
+  NodeId leader;
+  std::uint64_t term = 0;
+  constexpr bool operator==(const LeaderChange&) const = default;
+};
+
+/// Returns the first instance of this kind that runs on a server, which must have one.
+const detail::PlacedComponent& instance_on(const detail::Placement& placement,
+                                           std::string_view kind, NodeId server);
 
 /// The result of an operation that returns nothing.
 struct Done {};

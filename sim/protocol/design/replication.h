@@ -33,11 +33,13 @@ class Replication {
   virtual void join(ServerSet members) = 0;
   /// A number that differs for each time that this replica leads, or 0 while it does not.
   virtual std::uint64_t leadership() const = 0;
+  /// The replica that leads as far as this one knows, or nobody.
+  virtual NodeId known_leader() const = 0;
   /// Requires leadership. The command may be applied any number of times, also never.
   virtual void submit(Context& ctx, const Boxed& command) = 0;
 
   const ProcessBase& process() const { return const_cast<Replication*>(this)->process(); }
-  /// Copies move the state, so it is attached anew before each event.
+  /// Copies move the state, so it is attached again before each event.
   void attach(ReplicatedState& state) { state_ = &state; }
 
  protected:

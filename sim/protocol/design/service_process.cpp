@@ -13,7 +13,9 @@ struct LateCall {
   Boxed call;
 };
 
-constexpr std::array kTimersOfServices = {&kPayloadType<AlarmDue>, &kPayloadType<LateCall>};
+/// None of these crosses the network.
+constexpr std::array kLocalInputs = {&kPayloadType<AlarmDue>, &kPayloadType<LateCall>,
+                                     &kPayloadType<WatchLeader>};
 
 /// Each order of magnitude is about as likely as another.
 void submit_later(Context& ctx, const Boxed& call) {
@@ -49,10 +51,21 @@ void ServiceProcess::handle(Context& ctx, const Envelope& from, const PayloadHea
   } else if (payload.type == &kPayloadType<AlarmDue>) {
     if (form_->leadership() != 0)
       form_->submit(ctx, Boxed::of(*static_cast<const AlarmDue*>(payload.object())));
+  } else if (payload.type == &kPayloadType<WatchLeader>) {
+    SEEDBED_ASSERT(from.from.node == ctx.self(), "only a replica's own server can watch it");
+    watchers_[from.from.service].reset();
   } else {
     form_->process().handle(ctx, from, payload);
   }
   time_alarms(ctx);
+  notify_watchers(ctx);
+}
+
+void ServiceProcess::notify_watchers(Context& ctx) {
+  for (auto& [component, known] : watchers_) {
+    const LeaderChange now{form_->known_leader(), epoch()};
+    if (std::exchange(known, now) != now) ctx.send_unsynced(Address{ctx.self(), component}, now);
+  }
 }
 
 void ServiceProcess::receive(Context& ctx, const Boxed& call) {
@@ -100,22 +113,22 @@ const OperationType* ServiceProcess::operation_of(const PayloadType& type) const
 }
 
 bool ServiceProcess::handles(const PayloadType& type) const {
-  return operation_of(type) != nullptr || std::ranges::count(kTimersOfServices, &type) > 0 ||
+  return operation_of(type) != nullptr || std::ranges::count(kLocalInputs, &type) > 0 ||
          form_->process().handles(type);
 }
 
-// The list has the operations, then the timers, and then the types of the form.
+// The list has the operations, then the local inputs, and then the types of the form.
 std::string_view ServiceProcess::handled(std::size_t i) const {
   const std::span<const OperationType> all = state_.machine().operations();
   if (i < all.size()) return all[i].request->name;
   i -= all.size();
-  return i < kTimersOfServices.size() ? kTimersOfServices[i]->name
-                                      : form_->process().handled(i - kTimersOfServices.size());
+  return i < kLocalInputs.size() ? kLocalInputs[i]->name
+                                 : form_->process().handled(i - kLocalInputs.size());
 }
 
 bool ServiceProcess::has_sender(std::size_t i) const {
   const std::size_t operations = state_.machine().operations().size();
-  const std::size_t own = operations + kTimersOfServices.size();
+  const std::size_t own = operations + kLocalInputs.size();
   return i < operations || (i >= own && form_->process().has_sender(i - own));
 }
 

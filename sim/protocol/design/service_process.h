@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -62,7 +63,7 @@ class ServiceProcess final : public ProcessBase, private ReplicatedState {
   void identify(StateHasher& h) const override { identity(h); }
   void identity(auto& h) const {
     form_->process().identify(h);
-    h(state_, timers_, timed_.leadership, timed_.changes);
+    h(state_, timers_, timed_.leadership, timed_.changes, watchers_);
   }
 
  private:
@@ -78,6 +79,7 @@ class ServiceProcess final : public ProcessBase, private ReplicatedState {
   const OperationType* operation_of(const PayloadType& type) const;
   void receive(Context& ctx, const Boxed& call);
   void time_alarms(Context& ctx);
+  void notify_watchers(Context& ctx);
 
   const ComponentInfo* kind_;
   ServiceId id_;
@@ -90,6 +92,8 @@ class ServiceProcess final : public ProcessBase, private ReplicatedState {
     std::uint64_t leadership = 0;
     std::uint64_t changes = 0;
   } timed_;
+  /// The components of this server that have sent WatchLeader, and what each was told last.
+  std::map<ServiceId, std::optional<LeaderChange>> watchers_;
 };
 
 }  // namespace seedbed::detail

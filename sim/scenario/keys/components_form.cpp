@@ -212,12 +212,33 @@ void list_design_fields(Scenario design, const Placement* placement, FieldSink& 
   }
 }
 
+void place_by_groups(Draft& draft) {
+  const Protocol* const design = draft.scenario.protocol;
+  if (design == nullptr || design->components.empty() || !design->counts_groups()) return;
+  draft.scenario.placement = nullptr;
+  const Who who = who_of(draft);
+  // The rules for the number of nodes report a cluster that is empty or too large.
+  if (!draft.errors->none() || who.nodes == 0 || who.nodes > ServerSet::kMost) return;
+  ComponentPlan plan;
+  for (const NodeGroup& group : who.groups) plan.groups.push_back(group.count);
+  const std::vector<ComponentPlan> plans(design->components.size(), plan);
+  Placement placement = place_components(*design, who.nodes, plans);
+  SEEDBED_ASSERT(placement.servers == who.nodes && placement.components.size() <= kMostComponents,
+                 "{} may have only services of groups, and at most three", design->name);
+  draft.scenario.placement = std::make_shared<const Placement>(std::move(placement));
+}
+
 void read_components(const Cursor& root, const ServiceForm& usual, Draft& draft) {
   const Protocol* const design = draft.scenario.protocol;
   if (design == nullptr) return;
   if (design->components.empty()) {
     return refuse_keys(root, {"components", "replication"},
                        fmt::format("{} is not built from components", design->name));
+  }
+  if (design->counts_groups()) {
+    refuse_keys(root, {"components", "replication"},
+                fmt::format("does not apply to {}; place it with `groups`", design->name));
+    return place_by_groups(draft);
   }
   refuse_keys(root, {"groups", "spares"}, "does not apply to a design; place it with `components`");
   const Who machines{.nodes = draft.nodes.value_or(draft.scenario.nodes),

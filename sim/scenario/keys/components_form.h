@@ -33,6 +33,9 @@ struct ComponentsForm {
 /// Gives the scenario of a design its placement. `nodes` and `workload` must have been read.
 void read_components(const Cursor& root, const ServiceForm& usual, Draft& draft);
 
+/// Does so for a design whose services follow the groups, or else the topology's number of nodes.
+void place_by_groups(Draft& draft);
+
 /// Shows the fields of each instance after its boot. Without a placement, it takes the default.
 void list_design_fields(Scenario design, const Placement* placement, FieldSink& sink);
 

@@ -220,6 +220,7 @@ void check_way(const Cursor& at, const Fault& fault, const Who& who) {
   }
   std::vector<std::string_view> ways = detail::runtime_keys(*who.protocol).betrayals();
   for (const TraitorInfo& traitor : who.protocol->traitors) ways.push_back(traitor.name);
+  if (!who.protocol->components.empty()) std::erase(ways, kAsTwins);  // A twin copies one process.
   if (std::find(ways.begin(), ways.end(), how) != ways.end()) return;
   if (how == kAsLiar) return at.missing("field", "the message field to falsify");
   at.nearest("how").error(fmt::format("{} has no Byzantine behaviour {}{}", who.protocol->name,

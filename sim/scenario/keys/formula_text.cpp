@@ -196,7 +196,7 @@ class FormulaParser {
     if (word.text == "count") return numbered(quantified({.kind = Formula::Kind::kCount}));
     if (word.text == "up") return numbered({.kind = Formula::Kind::kUp});
     if (word.text == "time") return timed();
-    if (field_named(word.text) != nullptr) {
+    if (words_.field(word.text) != nullptr) {
       Tokens::complain(word,
                        fmt::format("{} is a field of each server; use it inside all(...), any(...) "
                                    "or count(...), which range over the running servers",
@@ -243,6 +243,7 @@ class FormulaParser {
     const auto [noun, known] = names_of(happens);
     std::string_view word = name.text;
     if (is_fault && !std::ranges::contains(known, word)) word = migration::current_fault(word);
+    if (happens == Happens::kChanged && words_.field(word)) word = words_.field(word)->name;
     if (!std::ranges::contains(known, word)) {
       const std::string found =
           name.kind == Token::Kind::kEnd ? "end of input" : in_quotes(name.text);
@@ -302,7 +303,7 @@ class FormulaParser {
 
   Formula comparison() {
     const Token name = tokens_.take();
-    const PropertyWords::Field* field = field_named(name.text);
+    const PropertyWords::Field* field = words_.field(name.text);
     if (field == nullptr || name.kind != Token::Kind::kWord) {
       std::vector<std::string_view> known;
       for (const auto& f : words_.fields) known.push_back(f.name);
@@ -337,7 +338,8 @@ class FormulaParser {
         field.name == "role" &&
         std::find(words_.roles.begin(), words_.roles.end(), token.text) != words_.roles.end();
     const bool is_word = token.kind == Token::Kind::kText || names_role;
-    if (const PropertyWords::Field* other = field_named(token.text); other != nullptr && !is_word) {
+    if (const PropertyWords::Field* other = words_.field(token.text);
+        other != nullptr && !is_word) {
       formula.with_field = true;
       formula.right = asked(other->name);
       return;
@@ -388,12 +390,6 @@ class FormulaParser {
     return *parsed.value;
   }
 
-  const PropertyWords::Field* field_named(std::string_view name) const {
-    for (const PropertyWords::Field& field : words_.fields) {
-      if (field.name == name) return &field;
-    }
-    return nullptr;
-  }
   /// Its place among the fields that the quantifier asks for.
   std::size_t asked(const std::string& name) {
     const auto known = std::find(inside_->begin(), inside_->end(), name);
@@ -459,6 +455,8 @@ PropertyWords words_of_properties(const Protocol& protocol, std::span<const Node
   if (!protocol.components.empty()) {
     FieldNames names(words.fields);
     detail::list_design_fields(cluster, placement, names);
+    words.optional_prefix = placement ? placement->components[0].name : protocol.components[0].name;
+    words.optional_prefix += '.';
   } else {
     for (std::size_t i = 0; i <= protocol.node_classes.size(); ++i)
       ask_a_process(cluster, i, words);

@@ -11,6 +11,7 @@
 //   parse_formula("any(rol == leader)", ...).error;   // "... no field ...; did you mean 'role'?"
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,11 +32,21 @@ struct PropertyWords {
   };
   std::string protocol;
   std::vector<Field> fields;
+  std::string optional_prefix;  // The fields of the component that clients call need none.
   std::vector<std::string_view> messages;
   std::vector<std::string_view> faults;
   std::vector<std::string_view> roles;
   std::vector<std::string_view> functions;  // of the workload
   bool has_logs = false, has_points = false;
+
+  /// Returns null if there is no such field.
+  const Field* field(std::string_view name) const {
+    for (const std::string& path : {std::string(name), optional_prefix + std::string(name)}) {
+      const auto found = std::ranges::find(fields, path, &Field::name);
+      if (found != fields.end()) return &*found;
+    }
+    return nullptr;
+  }
 };
 /// A protocol that uses its groups is deployed with these, if there are any.
 PropertyWords words_of_properties(const Protocol& protocol, std::span<const NodeGroup> groups = {},

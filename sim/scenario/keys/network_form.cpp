@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/text.h"
+#include "sim/scenario/keys/components_form.h"
 #include "sim/scenario/keys/draft.h"
 #include "sim/scenario/keys/who.h"
 #include "sim/scenario/keys/world_fields.h"
@@ -305,6 +306,7 @@ void network_fields(F& f, NetworkConfig& network, Draft* draft) {
     TransportForm{});
   f("topology", network.topology,
     "graph of neighbouring nodes; messages are routed along its edges", TopologyForm{draft});
+  if (draft != nullptr && draft->errors != nullptr) detail::place_by_groups(*draft);
   const Who who = draft != nullptr ? who_of(*draft) : Who{};  // the topology says how many nodes
   f("links", network.links, "per-link overrides; later entries take precedence",
     ListForm<LinkWeatherForm>{"a list of links", LinkWeatherForm{&who, draft}});

@@ -106,7 +106,7 @@ class PossibleVersions {
       return at.error(fmt::format("the servers can have more than {} versions", kMost));
     std::vector<Value> values = versions_.emplace_back(std::move(version)).parameters(s_);
     if (values == s_.parameters) return;
-    const bool by_group = s_.protocol->use_groups != nullptr && !s_.groups.empty();
+    const bool by_group = s_.protocol->counts_groups() && !s_.groups.empty();
     const auto nodes = by_group ? static_cast<std::uint32_t>(s_.groups.size()) : s_.nodes;
     const auto validate = s_.protocol->validate;
     const std::string_view wrong = validate != nullptr ? validate(values, nodes) : "";

@@ -91,11 +91,13 @@ std::vector<std::string_view> words_for(const Who& who) {
   return words;
 }
 
-/// The name of a kind means all its instances, and a single instance is also the first.
+/// The name of a kind means all its instances, and a single instance is also the first. A group
+/// hides a component with the same name.
 std::vector<const detail::PlacedComponent*> components_named(std::string_view name,
                                                              const Who& who) {
   std::vector<const detail::PlacedComponent*> found;
-  if (who.placement == nullptr) return found;
+  if (who.placement == nullptr || std::ranges::count(who.groups, name, &NodeGroup::name) > 0)
+    return found;
   for (const detail::PlacedComponent& c : who.placement->components) {
     const bool is_single = c.name == c.kind->name;
     if (name == c.name || name == c.kind->name || (is_single && name == c.name + '1'))

@@ -1,69 +1,48 @@
-// The journal of a group, whose records are the payloads of Raft's entries.
+// The journal of a group, whose calls can be lost, late or repeated.
 #include "protocols/commit_over_raft/journal.h"
 
 #include <gtest/gtest.h>
 
-#include "protocols/commit_over_raft/groups.h"
-
 namespace seedbed::commit_over_raft {
 namespace {
 
-raft::Entry entry(raft::Term term, const auto& payload) {
-  return {.term = term, .kind = raft::EntryKind::kPayload, .payload = raft::AppData::of(payload)};
+tpc::Record decided(std::int64_t second) {
+  return {tpc::RecordKind::kDecided, {Time{} + 1_s * second, {4}, 7}, true, {{1}, {4}}, {}};
 }
 
-tpc::Record prepared(std::uint32_t keys, std::uint32_t numbers) {
-  tpc::Record record{tpc::RecordKind::kPrepared, {Time{} + 3_s, {4}, 7}, false, {{1}, {4}}, {}};
-  for (std::uint32_t key = 0; key < keys; ++key) {
-    record.writes.push_back({key, tx::Numbers(numbers, -5 - std::int64_t{key})});
-  }
-  return record;
-}
-
-constexpr NodeId kFirst{1};
-constexpr NodeId kSecond{2};
-
-TEST(Journal, GivesBackWhatWasWritten) {
+TEST(Journal, GivesTheNextLeaderWhatItHasNotRead) {
   Journal journal;
-  journal.replay(entry(3, Opening{kFirst}));
-  std::vector<tpc::Record> written = {{}, {tpc::RecordKind::kDecided, {}, true, {{4}, {7}}, {}}};
-  for (std::uint32_t keys = 0; keys < 4; ++keys) {
-    for (std::uint32_t numbers = 0; numbers < 4; ++numbers) {
-      written.push_back(prepared(keys, numbers));
-    }
-  }
-  for (const tpc::Record& record : written) journal.replay(entry(3, record));
-  ASSERT_EQ(journal.records().size(), written.size());
-  EXPECT_EQ(journal.written_in_life(), written.size());
-  for (std::size_t i = 0; i < written.size(); ++i) EXPECT_EQ(journal.records()[i + 1], written[i]);
+  journal.apply(Journal::Open{3});
+  EXPECT_EQ(journal.apply(Journal::Append{3, 0, {decided(1), decided(2)}}).written, 2U);
+  EXPECT_EQ(journal.apply(Journal::Open{5, 1}).records, std::vector{decided(2)});
+  EXPECT_EQ(journal.apply(Journal::Append{5, 0, {decided(3)}}).written, 1U);
+  EXPECT_EQ(journal.records.size(), 3U);
 }
 
-TEST(Journal, CountsRecordsFromTheLastOpening) {
+TEST(Journal, FencesAnEarlierLeader) {
   Journal journal;
-  journal.replay(entry(2, Opening{kFirst}));
-  journal.replay(entry(2, prepared(1, 1)));
-  journal.replay(entry(5, Opening{kSecond}));
-  EXPECT_EQ(journal.records().size(), 1U);
-  EXPECT_EQ(journal.written_in_life(), 0U);
-  EXPECT_EQ(journal.speaker(), kSecond);
-  EXPECT_EQ(journal.life(), 5U);
+  journal.apply(Journal::Open{5});
+  EXPECT_EQ(journal.apply(Journal::Open{3}).life, 5U);
+  EXPECT_EQ(journal.apply(Journal::Append{3, 0, {decided(1)}}).life, 5U);
+  EXPECT_TRUE(journal.records.empty());
 }
 
-TEST(Journal, IgnoresEntriesWithoutAPayload) {
+TEST(Journal, StoresARepeatedRecordOnce) {
   Journal journal;
-  journal.replay(raft::Entry{.term = 1, .kind = raft::EntryKind::kNoOp});
-  EXPECT_EQ(journal.speaker(), kNobody);
+  journal.apply(Journal::Open{3});
+  journal.apply(Journal::Append{3, 0, {decided(1)}});
+  journal.apply(Journal::Open{3});
+  EXPECT_EQ(journal.apply(Journal::Append{3, 0, {decided(1), decided(2)}}).written, 2U);
+  ASSERT_EQ(journal.records.size(), 2U);
+  EXPECT_EQ(journal.records[2], decided(2));
 }
 
-TEST(Groups, AreCalledAfterTheirFirstNodes) {
-  const std::vector<std::uint32_t> sizes = {3, 1, 2};
-  const Groups groups(sizes);
-  EXPECT_EQ(groups.count(), 3U);
-  const std::vector<std::uint32_t> names = {1, 1, 1, 4, 5, 5};
-  for (std::uint32_t n = 1; n <= 6; ++n) EXPECT_EQ(groups.name_of({n}), NodeId{names[n - 1]});
-  EXPECT_EQ(groups.members(NodeId{5}), (ServerSet{5, 6}));
-  EXPECT_EQ(groups.name_of(NodeId{7}), kNobody) << "who joins later stands for nobody";
-  EXPECT_TRUE(groups.members(NodeId{2}).empty());
+TEST(Journal, ReportsAGapInsteadOfLeavingOne) {
+  Journal journal;
+  journal.apply(Journal::Open{3});
+  EXPECT_TRUE(journal.apply(Journal::Append{3, 1, {decided(2)}}).has_gap);
+  EXPECT_TRUE(journal.records.empty());
+  EXPECT_FALSE(journal.apply(Journal::Append{3, 0, {}}).has_gap);
 }
 
 }  // namespace

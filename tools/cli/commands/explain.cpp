@@ -119,7 +119,8 @@ std::string explain_protocol(const Protocol& p) {
   }
   if (!p.variants.empty()) text += heading("variants (variant:)");
   for (const VariantInfo& v : p.variants) text += fmt::format("  {}: {}\n", v.name, v.about);
-  if (!p.components.empty()) text += heading("components (components:)");
+  if (!p.components.empty())
+    text += heading(p.counts_groups() ? "components" : "components (components:)");
   for (const detail::ComponentInfo& c : p.components) {
     text += fmt::format("  {}{}{}{}\n", c.name, c.is_service() ? " (a service)" : "",
                         c.about.empty() ? "" : ": ", c.about);

@@ -103,7 +103,8 @@ void add_roles(const Run& run, std::vector<Moment>& moments) {
     std::string text = fmt::format("{} {}", run.world().names()(change.node), change.role);
     if (const auto& placement = run.world().placement()) {
       if (placement->is_ideal(change.node)) continue;
-      text += fmt::format(" of {}", (*placement)[change.service].name);
+      if (!run.scenario().protocol->counts_groups())
+        text += fmt::format(" of {}", (*placement)[change.service].name);
     }
     if (change.epoch > 0 && !run.scenario().protocol->real_programs) {
       text += fmt::format(", term {}", change.epoch);
