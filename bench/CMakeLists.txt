@@ -17,6 +17,14 @@ set_target_properties(seedbed-holds PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJEC
 seedbed_link(seedbed-holds LINKS drivers PROTOCOLS raft)
 seedbed_use_mimalloc(seedbed-holds)
 
+# It loads the plugins of tools/mutate, which need its symbols.
+add_executable(seedbed-effects explanations/effects.cpp)
+set_target_properties(seedbed-effects PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tools
+                                                 ENABLE_EXPORTS ON)
+seedbed_link(seedbed-effects LINKS sweeps PROTOCOLS chord gossip paxos raft saga two_phase_commit)
+target_link_libraries(seedbed-effects PRIVATE CLI11::CLI11)
+target_compile_options(seedbed-effects PRIVATE -Og)
+
 find_package(benchmark QUIET)
 if(NOT benchmark_FOUND)
   message(STATUS "seedbed_bench is left out: Google Benchmark (libbenchmark-dev) is not installed")

@@ -95,6 +95,7 @@ struct Fetch {
 };
 /// To either: `there` it is.
 struct Served {
+  static constexpr auto kName = "Served";
   LookupNumber number = 0;
   bool there = false;
   bool is_fetched = false;  // It affects only the size, so digests and traces omit it.

@@ -63,6 +63,8 @@ WhyJson story_line_json(const StoryLine& line, const NodeNames& names) {
           {"node", line.node ? WhyJson(names(line.node)) : WhyJson(nullptr)},
           {"what", line.what},
           {"content", line.content},
+          {"excerpt", line.excerpt.empty() ? line.content : line.excerpt},
+          {"suspect", line.is_suspect},
           {"changed", changed},
           {"changes", changes},
           {"notes", line.notes},

@@ -41,6 +41,8 @@ struct StoryLine {
   std::vector<std::string> sent = {};  // As `sent_by` describes them.
   /// The differing field of `content`, and that of the first of `sent`, which must not be cut off.
   std::string received_field = {}, sent_field = {};
+  bool is_suspect = false;   // It is the step that most likely went wrong.
+  std::string excerpt = {};  // If `content` has long lists: the same with the items that matter.
 };
 
 /// Returns the name of the message or the timer's tag, or "boot".

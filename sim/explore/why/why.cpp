@@ -6,6 +6,7 @@
 #include "sim/explore/why/but_for.h"
 #include "sim/explore/why/call_story.h"
 #include "sim/explore/why/confirmation.h"
+#include "sim/explore/why/editing.h"
 
 namespace seedbed {
 
@@ -111,7 +112,8 @@ Mattered find_out(const Past& past, const Record& record, const Focus& focus, Re
 }
 
 void explain(const Record& record, const Focus& focus, const Mattered& mattered,
-             const std::vector<Operation>& history, const WhyBudget& budget, Why& found) {
+             const std::vector<Operation>& history, const WhyBudget& budget, std::uint64_t last,
+             Why& found) {
   const bool has_calls = detail::is_about_calls(record, focus);
   std::vector<StoryLine> repeats;
   if (is_liveness(record.scenario(), focus.violation())) {
@@ -130,6 +132,13 @@ void explain(const Record& record, const Focus& focus, const Mattered& mattered,
       found.story.insert(at, std::move(repeat));
   }
   found.states = states_of(record, focus);
+  if (budget.is_brief || has_calls || !record.has_states() || focus.violation().is_doubt) return;
+  const std::optional<detail::Suspect> suspect = detail::find_suspect(record, focus, last);
+  if (suspect && !suspect->reason.empty()) found.summary.push_back(suspect->reason);
+  const bool is_stall = is_liveness(record.scenario(), focus.violation());
+  const std::string missing = is_stall ? detail::missing_change(record, focus) : "";
+  if (!missing.empty()) found.summary.push_back(missing);
+  detail::edit_story(record, focus, suspect, !missing.empty(), budget.lines, found.story);
 }
 
 Why why_with(const std::shared_ptr<const Scenario>& scenario, const Violation& violation,
@@ -156,14 +165,14 @@ Why why_with(const std::shared_ptr<const Scenario>& scenario, const Violation& v
   const Focus focus(record, violation, std::move(operations));
   // A schedule leaves nothing to chance, and it cannot go on if one of its messages is missing.
   if (!can_replay || scenario->schedule || budget.story + budget.no_return == 0) {
-    explain(record, focus, suspects(record, focus), history, budget, found);
+    explain(record, focus, suspects(record, focus), history, budget, last, found);
     if (!can_replay) found.missing = kNoCopies;
     return found;
   }
   Recurrence recurs(scenario, violation);
   const Past past(scenario, last);
   explain(record, focus, find_out(past, record, focus, recurs, budget.story, !budget.is_brief),
-          history, budget, found);
+          history, budget, last, found);
   if (!past.has_independent_copies()) found.summary.emplace_back(kSharedState);
   if (budget.no_return == 0) return found;
   found.no_return = no_return(past, recurs, last, budget.no_return);

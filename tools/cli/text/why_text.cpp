@@ -103,7 +103,8 @@ std::string event_rows(const StoryLine& line, std::size_t room, bool is_server, 
   const std::size_t rest = most * room - std::min(most * room, head.size() + 2);
   std::vector<std::string> rows = change_rows(line.changes, room - 2, most);
   if (!line.content.empty()) {
-    head += ": " + fitted_around(one_line(line.content), one_line(line.received_field), rest,
+    const std::string& content = line.excerpt.empty() ? line.content : line.excerpt;
+    head += ": " + fitted_around(one_line(content), one_line(line.received_field), rest,
                                  head.substr(head.rfind(' ') + 1));
   } else if (rows.size() == 1 && head.size() + 2 + rows[0].size() <= room) {
     head += ": " + std::exchange(rows, {})[0];
@@ -124,9 +125,14 @@ std::string event_rows(const StoryLine& line, std::size_t room, bool is_server, 
   return wrapped(head, room);
 }
 
+char mark_of(const StoryLine& line) {
+  constexpr std::string_view kMarks = ">!+ *";
+  if (line.is_suspect && line.reason != Reason::kEnd) return 'x';
+  return kMarks[static_cast<std::size_t>(line.reason)];
+}
+
 std::string lines_text(std::span<const StoryLine> lines, const NodeNames& names,
                        const std::vector<bool>& is_detailed = {}) {
-  constexpr std::string_view kMarks = ">!+ *";
   std::string all;
   std::size_t name_width = 2;
   for (const StoryLine& line : lines) {
@@ -138,8 +144,7 @@ std::string lines_text(std::span<const StoryLine> lines, const NodeNames& names,
     std::string text = fmt::format(
         "{:>{}} {:>{}} {} {:<{}}  ", time_text(line.at), time_text(lines.back().at).size(),
         fmt::format("#{}", line.event), std::to_string(lines.back().event).size() + 1,
-        kMarks[static_cast<std::size_t>(line.reason)], line.node ? names(line.node) : "",
-        name_width);
+        mark_of(line), line.node ? names(line.node) : "", name_width);
     const std::size_t indent = text.size();
     const std::size_t room = trace_width() - indent;
     std::size_t column = 0;
@@ -204,13 +209,11 @@ std::string states_text(const States& states, const NodeNames& names, bool is_do
 }
 
 std::string legend(const std::vector<StoryLine>& story) {
-  constexpr std::pair<Reason, std::string_view> kMeanings[] = {
-      {Reason::kNeeded, "! one replay without it passed"},
-      {Reason::kMissed, "+ one replay with it passed"},
-      {Reason::kRepeats, "* repeats"}};
+  constexpr std::string_view kMeanings[] = {"x suspect", "! one replay without it passed",
+                                            "+ one replay with it passed", "* repeats"};
   std::string text;
-  for (const auto& [reason, meaning] : kMeanings) {
-    if (std::ranges::count(story, reason, &StoryLine::reason) > 0)
+  for (const std::string_view meaning : kMeanings) {
+    if (std::ranges::contains(story, meaning[0], mark_of))
       (text += text.empty() ? "" : "  ") += meaning;
   }
   return text.empty() ? "" : styled(Style::kDim, text) + '\n';
