@@ -227,6 +227,7 @@ constinit const Protocol kProtocol = {
     .owner = owner,
     .topics = kTopics,
     .promise = {.tolerance = tolerance},
+    .shown_first = "successors, predecessor",
     .hooks = {.not_explorable = "its guarantees hold only after many rounds of periodic repair"},
 };
 

@@ -178,6 +178,7 @@ constinit const Protocol kProtocol = {
     .make = kMake<Gossiper>,
     .topics = kTopics,
     .promise = {.tolerance = tolerance},
+    .shown_first = "rumour_counters, items, hot",
     .notes = notes,
     .hooks = {.not_explorable = "its guarantees depend on its random choice of peers, and the "
                                 "search follows only those of one seed"},

@@ -188,6 +188,7 @@ constinit const Protocol kProtocol = {
     .needs_every_server = true,
     .count_writes = count_writes,
     .draws_may_repeat = true,
+    .shown_first = "logged, open",
     .notes = notes,
 };
 

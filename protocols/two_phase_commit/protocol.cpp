@@ -163,6 +163,7 @@ constinit const Protocol kProtocol = {
     .topics = kTopics,
     .needs_every_server = true,
     .draws_may_repeat = true,
+    .shown_first = "state, phase, locks",
 };
 
 }  // namespace seedbed::two_phase_commit

@@ -34,6 +34,7 @@ std::string escaped(std::string_view text, std::string_view less_than) {
 }
 
 /// Bundles modules into one script. Imports precede their importer, and all share one scope.
+/// It omits indentation and lines of comments.
 class Script {
  public:
   void add(std::string_view module) {
@@ -42,8 +43,10 @@ class Script {
     std::string import;  // The current import statement, which may span lines.
     for (std::string_view rest = file(module); !rest.empty();) {
       const std::size_t end = std::min(rest.find('\n'), rest.size() - 1) + 1;
-      const std::string_view line = rest.substr(0, end);
+      std::string_view line = rest.substr(0, end);
       rest.remove_prefix(end);
+      line.remove_prefix(line.find_first_not_of(' '));
+      if (line.starts_with("//") || line.starts_with("/*") || line.starts_with('*')) continue;
       if (!import.empty() || line.starts_with("import ")) {
         import += line;
         if (!line.ends_with(";\n")) continue;
@@ -66,13 +69,14 @@ class Script {
 }  // namespace
 
 std::string page(std::string_view title, std::string_view module, std::string_view json,
-                 std::string_view sheet) {
+                 std::initializer_list<std::string_view> sheets) {
   Script script;
   script.add(module);
+  std::string style = std::string(file("uplot/uPlot.min.css")) + std::string(file("style.css"));
+  for (const std::string_view sheet : sheets) style += file(sheet);
   const std::map<std::string_view, std::string> parts = {
       {"title", escaped(title, "&lt;")},
-      {"style", std::string(file("uplot/uPlot.min.css")) + std::string(file("style.css")) +
-                    std::string(sheet.empty() ? "" : file(sheet))},
+      {"style", style},
       {"licence", std::string(file("uplot/LICENSE"))},
       {"library", std::string(file("uplot/uPlot.iife.min.js"))},
       {"data", escaped(json, "\\u003c")},

@@ -4,14 +4,15 @@
 //   write_file("run.html", page("chaos, seed 7", "run.js", R"({"nodes": ["n1"]})"));
 #pragma once
 
+#include <initializer_list>
 #include <string>
 #include <string_view>
 
 namespace seedbed::host {
 
-/// `module` is the entry point; it reads the JSON from the element `data`. `sheet` is an optional
-/// additional style sheet.
+/// `module` is the entry point; it reads the JSON from the element `data`. `sheets` are further
+/// style sheets.
 std::string page(std::string_view title, std::string_view module, std::string_view json,
-                 std::string_view sheet = "");
+                 std::initializer_list<std::string_view> sheets = {});
 
 }  // namespace seedbed::host

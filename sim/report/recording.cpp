@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/report/cluster_json.h"
 
 namespace seedbed::host {
 
@@ -213,7 +214,8 @@ Recording record(const std::shared_ptr<const Scenario>& scenario, const Moments&
     Run run(scenario);
     run.observe(&activity);
     Sampler sampler(moments.nodes, moments.end);
-    sampler.run_to_end(run);
+    recording.cluster = ClusterHistory(servers_in_view(*scenario, moments.nodes));
+    sampler.run_to_end(run, recording.cluster);
     recording.interval = sampler.interval();
     recording.series = sampler.series();
     recording.output = sampler.output();

@@ -60,6 +60,7 @@ struct Recording {
   Duration interval;            // The time between the values of a series.
   std::vector<Series> series;
   std::vector<OutputLine> output;
+  ClusterHistory cluster;
 };
 
 /// Records at most `most` events in detail. If the run has more, it records those around the given

@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/text.h"
+#include "sim/report/cluster_json.h"
 #include "sim/report/evidence_json.h"
 #include "sim/report/masking.h"
 #include "sim/report/operations.h"
@@ -17,6 +18,7 @@
 #include "sim/report/recording.h"
 #include "sim/report/why_json.h"
 #include "sim/run/runtime.h"
+#include "sim/workload/metrics/outcome.h"
 
 namespace seedbed::host {
 
@@ -109,20 +111,6 @@ PageJson groups_json(const Scenario& scenario, const std::vector<NodeId>& lanes)
     list.push_back(group == scenario.groups.end() ? "" : group->name);
   }
   return list;
-}
-
-PageJson roles_json(const Run& run, const std::vector<NodeId>& lanes) {
-  PageJson at, node, role, term;
-  const std::vector<RoleChange> changes = detail::role_changes_of_nodes(run.world());
-  for (std::size_t i = 0; i < changes.size(); ++i) {
-    const auto lane = std::lower_bound(lanes.begin(), lanes.end(), changes[i].node);
-    if (lane == lanes.end() || *lane != changes[i].node) continue;
-    at.push_back(changes[i].at.count());
-    node.push_back(lane - lanes.begin());
-    role.push_back(changes[i].role);
-    term.push_back(detail::runtime_of(run.scenario()).term_of(changes[i].epoch));
-  }
-  return {{"at_ns", at}, {"node", node}, {"role", role}, {"term", term}};
 }
 
 /// Returns the place of a node among the lanes, or -1 for nobody.
@@ -274,6 +262,17 @@ class Stretches {
   Texts texts_;
 };
 
+/// Samples fill in what the stretches lack. For a server without a lane, they are all there is.
+std::size_t bytes_of_samples(const Recording& recording, const Moments& moments,
+                             std::size_t other_bytes) {
+  constexpr std::size_t kPerServer = 256, kShare = 6;
+  if (!std::ranges::includes(moments.nodes, recording.cluster.servers()))
+    return std::max(other_bytes / kShare, kPerServer * recording.cluster.servers().size());
+  const bool is_whole = recording.stretches.size() == 1 && recording.stretches[0].first == 1 &&
+                        recording.stretches[0].last == recording.events;
+  return is_whole ? 0 : other_bytes / kShare;
+}
+
 /// Returns the scenario file's text, or "" if it came from stdin.
 std::string text_of(const std::string& path) {
   if (path == "-") return "";
@@ -296,13 +295,22 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
                 {"groups", groups_json(scenario, moments.nodes)},
                 {"all_nodes", about.run.world().nodes()},
                 {"roles", PageJson::array()},
-                {"role_changes", roles_json(about.run, moments.nodes)},
                 {"result", PageJson::parse(about.json)}};
-  data["result"].erase("role_changes");  // They are stored more compactly above.
+  data["result"].erase("role_changes");  // The cluster has them more compactly.
   for (const NodeId n : moments.nodes) {
     data["nodes"].push_back(scenario.node_names()(n));
   }
   for (const RoleInfo& role : scenario.protocol->roles) data["roles"].push_back(role.name);
+  data["definitions"] = {
+      {"messages lost", "dropped at random or by a fault"},
+      {"messages blocked", "stopped by a partition, or sent to a node that was down"},
+      {"fsyncs", "forced writes of all nodes"}};
+  for (const MetricInfo& metric : scenario.protocol->metrics)
+    data["definitions"][std::string(metric.name)] = metric.about;
+  for (const FaultPointInfo& point : scenario.protocol->fault_points)
+    data["definitions"][fmt::format("fault point {}", point.name)] = point.about;
+  data["unserved"] = std::ranges::count_if(
+      operations, [](const Operation& op) { return !metrics::is_served(op); });
   data.update(PageJson::parse(operations_json(about.run, worth_a_look, scenario)));
   data["scenario"] = text_of(about.file);
   const auto secrets = detail::runtime_of(scenario).secrets_in(about.run);
@@ -325,6 +333,10 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
     data.update(Stretches(moments.nodes, recording).json());
     std::string json = compact(data);
     if (json.size() > most_bytes && most > 1) continue;
+    json.pop_back();
+    json += fmt::format(R"(,"cluster":{}}})",
+                        cluster_json(about.run, recording.cluster,
+                                     bytes_of_samples(recording, moments, json.size())));
     return secrets ? Masker(*secrets).json(json) : json;
   }
 }
@@ -332,7 +344,7 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
 std::string run_page(const RunPage& about) {
   return page(fmt::format("{}, seed {}: {}", about.scenario->name, about.result.seed,
                           name_of(about.result.verdict)),
-              "run.js", run_data(about, kMostEvents, kMostBytes), "pictures.css");
+              "run.js", run_data(about, kMostEvents, kMostBytes), {"pictures.css", "cluster.css"});
 }
 
 }  // namespace seedbed::host

@@ -42,10 +42,11 @@ bool is_constant(const Series& series) {
 Sampler::Sampler(std::vector<NodeId> nodes, Time end)
     : nodes_(std::move(nodes)), interval_(end.count() / std::int64_t{kIntervals} + 1) {}
 
-void Sampler::run_to_end(Run& run) {
+void Sampler::run_to_end(Run& run, ClusterHistory& cluster) {
   run.observers().add(*this);
   for (std::size_t i = 0; i <= kIntervals; ++i) {
-    run.to(Time{} + interval_ * static_cast<std::int64_t>(i));
+    cluster.run_to(run, Time{} + interval_ * static_cast<std::int64_t>(i));
+    cluster.sample(run);
     sample(run, i);
   }
   run.to_end();
@@ -69,7 +70,8 @@ void Sampler::sample(const Run& run, std::size_t i) {
     set(Series::Kind::kCounter, {}, name, i, static_cast<std::int64_t>(total));
   };
   for (const auto& [name, total] : world.metrics()) count(name, total);
-  count("messages lost", world.messages().lost + world.messages().cut);
+  count("messages lost", world.messages().lost);
+  count("messages blocked", world.messages().cut);
   count("fsyncs", world.syncs());
   for (const auto& [key, total] : sent_) set(Series::Kind::kSent, key.first, key.second, i, total);
   for (const NodeId node : nodes_) {

@@ -2,7 +2,7 @@
 // lines of external programs.
 //
 //   Sampler sampler(nodes, end);
-//   sampler.run_to_end(run);
+//   sampler.run_to_end(run, cluster);
 //   plot(sampler.series());
 #pragma once
 
@@ -13,6 +13,7 @@
 #include <tuple>
 #include <vector>
 
+#include "sim/report/cluster_history.h"
 #include "sim/run/run.h"
 
 namespace seedbed::host {
@@ -43,7 +44,8 @@ class Sampler : public Observer {
   /// `nodes` must be sorted. `end` is the time at which the run ends.
   Sampler(std::vector<NodeId> nodes, Time end);
 
-  void run_to_end(Run& run);
+  /// `cluster` follows the same run, and is sampled at the same times.
+  void run_to_end(Run& run, ClusterHistory& cluster);
 
   Duration interval() const { return interval_; }
   /// Returns the series that are not constant: counters first, and then by node.

@@ -154,7 +154,7 @@ void libraries_stay_in_their_room(const Source& source, Findings& out) {
         "sim/world/topology.cpp", "sim/base/flat_set.h", "sim/scenario/files/graphml.cpp",
         "sim/check/", "sim/base/identity.h", "sim/explore/exhaust/model.h",
         "sim/programs/servers/traffic/http.cpp", "tools/http/", "sim/base/small_vector.h",
-        "sim/host/comparison/significance.cpp"}},
+        "sim/host/comparison/significance.cpp", "sim/report/graph_layout.cpp"}},
       {"sqlite3.h", {"sim/explore/results/sqlite."}},
       {"zlib.h", {"sim/host/input/", "tools/http/"}},
       {"sys/prctl.h", {"sim/base/os/", "sim/programs/tracer/"}},

@@ -7,7 +7,7 @@
 //   browser.stop();
 
 import { spawn } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -71,7 +71,7 @@ export class Browser {
     return new Promise((done, fail) => this.#waiting.set(id, { done, fail }));
   }
 
-  async open(path, { width = 1400, height = 900, dark = false, measured = false } = {}) {
+  async open(path, { hash = "", width = 1400, height = 900, dark = false, measured = false } = {}) {
     const { targetId } = await this.send("Target.createTarget", { url: "about:blank" });
     const { sessionId } = await this.send("Target.attachToTarget", { targetId, flatten: true });
     const page = new Page((method, params) => this.send(method, params, sessionId));
@@ -82,7 +82,7 @@ export class Browser {
     await page.send("Emulation.setEmulatedMedia", {
       features: [{ name: "prefers-color-scheme", value: dark ? "dark" : "light" }],
     });
-    await page.go(pathToFileURL(resolve(path)).href);
+    await page.go(pathToFileURL(resolve(path)).href + hash);
     return page;
   }
 
@@ -173,6 +173,22 @@ class Page {
       return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     })()`);
     await this.click(x, y);
+  }
+
+  /** Clicks a link that saves a file, and returns the file's text. */
+  async download(selector) {
+    const downloadPath = mkdtempSync(join(tmpdir(), "seedbed-download-"));
+    await this.send("Page.setDownloadBehavior", { behavior: "allow", downloadPath });
+    const saved = () => readdirSync(downloadPath).find((name) => /\.(svg|csv)$/.test(name));
+    for (let tries = 0; !saved() && tries < 500; ++tries) {
+      // Chromium ignores more than ten downloads in a second.
+      if (tries % 60 === 0 && readdirSync(downloadPath).length === 0) await this.clickOn(selector);
+      await new Promise((done) => setTimeout(done, 20));
+    }
+    if (!saved()) throw new Error(`${selector} has saved no file: ${this.console}`);
+    const text = readFileSync(join(downloadPath, saved()), "utf8");
+    rmSync(downloadPath, { recursive: true });
+    return text;
   }
 
   async screenshot(path, whole = false) {

@@ -108,11 +108,10 @@ test("a ramp is drawn against its load, and names stay text", async (t) => {
 test("a curve comes first, and can be saved as a picture of its own", async (t) => {
   const page = await open(t, "gossip", "--seeds", "1..2", "--vary", "variant=push,pull");
   assert.match(await page.evaluate("document.querySelector('.answer figcaption').textContent"), /against with.fanout$/);
-  await page.evaluate("document.addEventListener('click', (event) => event.preventDefault())");
-  await page.clickOn(".answer .save");
-  const file = await page.evaluate("document.querySelector('.answer .save').href");
-  const [type, text] = file.split(",").map(decodeURIComponent);
-  assert.equal(type, "data:image/svg+xml");
-  assert.match(text, /^<svg xmlns=.*against with.fanout.*<polyline [^>]*stroke: rgb.* pull<\/text>/s);
+  const picture = await page.download(".answer .save a");
+  assert.match(picture, /^<svg xmlns=.*against with.fanout.*<polyline [^>]*stroke: rgb.*pull<\/text>/s);
+  assert.match(await page.download(".answer .save a + a"), /^series,mark,run,x,y\r\n.*pull,median,,\d/s);
+  const cell = await page.evaluate("document.querySelector('.worst').parentElement.textContent");
+  assert.match(cell, /\S \S/, "copied as text, a median and its worst seed stay apart");
   assert.deepEqual(page.console, []);
 });

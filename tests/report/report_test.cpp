@@ -31,7 +31,8 @@ class Page : public ::testing::TestWithParam<std::string> {};
 TEST_P(Page, PassesItsTests) {
   if (shell("command -v node").code != 0) GTEST_SKIP() << "nodejs is not installed";
   const std::string file = "tests/report/" + GetParam() + ".test.js";
-  const bool needs_browser = slurp(source_dir() + "/" + file).contains("browser.js");
+  const std::string text = slurp(source_dir() + "/" + file);
+  const bool needs_browser = text.contains("browser.js") || text.contains("reports.js");
   if (needs_browser && shell("command -v chromium").code != 0) {
     GTEST_SKIP() << "chromium is not installed";
   }

@@ -1,7 +1,10 @@
 // Time series for the whole run, with faults in the background and the current view highlighted. uPlot draws the axes
 // and lines. Clicking or dragging moves the view.
 
+import { chartAsSvg } from "./chart_file.js";
 import { element } from "./dom.js";
+import { savable } from "./save.js";
+import { vectorDrawings } from "./svg_file.js";
 import { compact, lasting } from "./text.js";
 
 const gutter = 52;
@@ -10,7 +13,12 @@ const maxNamedFaults = 12;
 const isPowerOfTen = (value) => Math.abs(Math.log10(value) - Math.round(Math.log10(value))) < 1e-9;
 
 /** Each of `series` is { label, values, colour, fill, points }. A null in `values` is a gap. */
-export function chart(parent, run, view, { label, note, times, series, height, log = false, show }) {
+export function chart(parent, run, view, { label, note, about, times, series, height, log = false, show }) {
+  // A run that stops at a violation has no data for the rest of its planned time.
+  const known = times.filter((time) => time <= run.end).length;
+  times = times.slice(0, known);
+  series = series.map((s) => ({ ...s, values: s.values.slice(0, known) }));
+  if (known === 0) return;
   const readouts = series.map(() => element("span", { class: "readout" }));
   const figure = element(
     "figure",
@@ -25,7 +33,10 @@ export function chart(parent, run, view, { label, note, times, series, height, l
       ),
     ),
   );
-  parent.append(figure);
+  const headings = ["time_s", ...series.map((s) => s.label || label)];
+  parent.append(
+    savable(figure, label, () => [headings, ...times.map((t, i) => [t, ...series.map((s) => s.values[i])])]),
+  );
   const colour = (name) => getComputedStyle(figure).getPropertyValue(`--${name}`);
   const axis = {
     stroke: () => colour("dim"),
@@ -127,11 +138,17 @@ export function chart(parent, run, view, { label, note, times, series, height, l
   plot.over.addEventListener("click", ({ offsetX }) => {
     const time = plot.posToVal(offsetX, "x");
     if (!dragged) view.show(time - view.length / 2, time + view.length / 2);
+    if (!dragged) view.seek({ time });
     dragged = false;
   });
   // A separate element, so that moving the view does not redraw the chart.
   const looked = element("div", { class: "looked" });
-  plot.over.append(looked);
+  const now = element("div", { class: "moment" });
+  plot.over.append(looked, now);
+  view.followMoment(() => (now.style.left = `${(100 * view.moment.time) / view.whole.until}%`));
+  if (about) figure.append(element("p", { class: "definition" }, about));
+  const font = getComputedStyle(figure).fontFamily;
+  vectorDrawings.set(plot.root, () => chartAsSvg(plot, { times, series, log, show }, { colour, font, behind, before }));
   const mark = () => {
     const [left, right] = [view.from, view.until].map((t) =>
       Math.min(Math.max(plot.valToPos(t, "x"), 0), plot.over.clientWidth),
@@ -164,6 +181,7 @@ export function operationsChart(parent, run, view, height) {
   ];
   chart(parent, run, view, {
     label: "operations per second",
+    about: "A rejected operation got the result “no”. A failed one was not processed, or has an unknown outcome.",
     times: aSecond(asked).map((_, i) => (2 * i + 1) * slice_s),
     show: compact,
     height,
@@ -179,6 +197,7 @@ export function latencyChart(parent, run, view, height) {
   const above = (s) => (s === null ? null : Math.max(s, 1e-9)); // The scale is logarithmic.
   chart(parent, run, view, {
     label: "latency of successful operations",
+    about: "The median and the 99th percentile of the operations that ended in each interval.",
     times: p50_s.map((_, i) => i * slice_s),
     show: lasting,
     height,

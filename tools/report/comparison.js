@@ -169,6 +169,7 @@ function resultCell(row, result) {
     "span",
     { class: missed > 0 && "missed" },
     element(real ? "b" : "span", { class: "typical" }, text),
+    " ",
     worst &&
       row.seeds > 1 &&
       element(

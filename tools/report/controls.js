@@ -60,13 +60,20 @@ export function controls(run, view, diagram, { search, step, restrict }) {
   });
 
   const time = (value) => String(Number(value.toPrecision(9)));
-  const moved = () => {
+  const moved = ({ target }) => {
     const [from, until] = [seconds(fromField.lastChild.value), seconds(untilField.lastChild.value)];
+    const isTime = seconds(target.value) !== undefined;
+    const problem = !isTime
+      ? "Enter a time, such as 1.5 or 250ms."
+      : from >= until && "“From” must be earlier than “to”.";
+    complaint.textContent = problem || "";
     if (from < until) view.show(from, until);
   };
+  const complaint = element("span", { class: "complaint", role: "alert" });
   const fromField = field("From", { size: "10", onchange: moved, inputmode: "decimal" });
   const untilField = field("to", { size: "10", onchange: moved, inputmode: "decimal" });
   view.follow(() => {
+    complaint.textContent = "";
     const digits = Math.max(0, Math.ceil(3 - Math.log10(view.length)));
     fromField.lastChild.value = time(Number(view.from.toFixed(Math.min(digits, 9))));
     untilField.lastChild.value = time(Number(view.until.toFixed(Math.min(digits, 9))));
@@ -99,6 +106,7 @@ export function controls(run, view, diagram, { search, step, restrict }) {
       }),
     fromField,
     untilField,
+    complaint,
     element(
       "span",
       { class: "buttons" },

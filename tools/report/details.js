@@ -1,5 +1,6 @@
 // The details of one event or message: its payload, its node's state before and after, its cause and its effects.
 
+import { itemsIn } from "./cluster_state.js";
 import { element, table } from "./dom.js";
 import { logsAfter } from "./logs.js";
 import { at, compared, count, described, lasting } from "./text.js";
@@ -7,7 +8,7 @@ import { cut, duplicated, lost } from "./timeline.js";
 
 function fateOf(timeline, m) {
   const fate = timeline.fate[m];
-  if (fate & cut) return "dropped by a partition";
+  if (fate & cut) return "blocked by a partition, or because its receiver was down";
   if (fate & lost) return "lost";
   if (Number.isNaN(timeline.arrived[m])) return "still in flight";
   const twice = fate & duplicated ? " (duplicated)" : "";
@@ -30,6 +31,14 @@ const fieldsTable = (text) => {
   );
 };
 
+/** Of a long list, returns the items that the other one lacks. */
+function apart(value, other = "") {
+  if (!(value?.length > 60 && value.startsWith("[") && other.startsWith("["))) return value;
+  const [items, others] = [itemsIn(value), new Set(itemsIn(other))];
+  const own = items.filter((item) => !others.has(item));
+  return own.length === items.length ? value : `[… ${own.join(" ")}]`;
+}
+
 /** Changed fields come first and are highlighted. The others are collapsed. */
 function stateTable({ before, after }) {
   const rows = compared(before, after);
@@ -40,7 +49,7 @@ function stateTable({ before, after }) {
     changed.length > 0
       ? table(
           ["", "before", "after"],
-          changed.map(([name, old, now]) => [name, code(old), element("mark", {}, code(now))]),
+          changed.map(([name, old, now]) => [name, code(apart(old, now)), element("mark", {}, code(apart(now, old)))]),
         )
       : element("p", { class: "dim" }, "No state change."),
     same.length > 0 &&
@@ -71,7 +80,9 @@ export class Details {
         : selected.message !== undefined
           ? this.#message(selected.message)
           : [element("p", { class: "dim" }, "Select an event or a message to see its details and its cause.")];
+    const hadFocus = this.panel.contains(document.activeElement);
     this.panel.replaceChildren(...made.flat(Infinity).filter(Boolean));
+    if (hadFocus) this.panel.querySelector("button")?.focus({ preventScroll: true });
   }
 
   #link(selected, ...text) {
@@ -107,6 +118,10 @@ export class Details {
     const cause = timeline.cause[h];
     const logs = logsAfter(this.run, timeline.event[h], timeline.at[h]);
     const sent = [...timeline.messagesOf(h)];
+    const line = this.run.why.story.find(({ event, message }) => event === timeline.event[h] && !message?.lost);
+    // The run may have ended while these messages were waiting for the disk.
+    const held =
+      sent.length > 0 || !line ? [] : [...line.sent, ...line.notes].filter((text) => /^sends .* to /.test(text));
     const later = [...timeline.effectsOf(h)].filter(
       (e) => timeline.message[e] < 0 || timeline.sender[timeline.message[e]] !== h,
     );
@@ -125,15 +140,18 @@ export class Details {
           ? `A message from ${timeline.nodes[timeline.from[m]]}, ${fateOf(timeline, m)}.`
           : ({ timer: "A timer fired.", boot: "The node started." }[kind] ?? `Kind: ${kind}.`),
       ),
+      line?.suspect && element("p", { class: "suspect-note" }, "This is the step that most likely went wrong."),
       cause >= 0 ? element("p", {}, "Caused by ", this.#toHandler(cause)) : this.#without(h),
+      line && line.excerpt !== line.content && element("p", {}, element("code", {}, line.excerpt)),
       fieldsTable(timeline.textOf(h)),
       this.#state(h),
       logs && [element("h4", {}, "Logs after this event"), logs],
-      (sent.length > 0 || later.length > 0) && element("h4", {}, "Effects"),
+      sent.length + later.length + held.length > 0 && element("h4", {}, "Effects"),
       element(
         "ul",
         {},
         sent.map((message) => this.#toMessage(message)),
+        held.map((text) => element("li", {}, `After its next fsync, it ${text}`)),
         later.map((effect) => element("li", {}, this.#toHandler(effect))),
       ),
     ];

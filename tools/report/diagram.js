@@ -18,7 +18,6 @@ export class Diagram {
     this.selected = {};
     this.found = undefined; // Search results; everything else is dimmed.
     this.hidden = new Uint8Array(this.timeline.texts.length); // Indexed by text.
-    this.latest = latestArrivals(this.timeline);
     this.only = undefined; // The handlers and messages that matter; the others are left out.
     this.chosen = run.nodes.map((_, i) => i);
     this.lanes = this.chosen; // The chosen lanes that are not empty in the view.
@@ -46,10 +45,11 @@ export class Diagram {
     this.redraw();
   }
 
-  draw() {
+  /** Draws on the canvas, or into another context. */
+  draw(target) {
     this.drawn = this.#messagesInView();
     if (!this.isHeld) this.lanes = this.#occupiedLanes();
-    this.#measure();
+    this.#measure(target);
     const { context, width, height } = this;
     context.clearRect(0, 0, width, height);
     this.#drawFaults();
@@ -63,12 +63,27 @@ export class Diagram {
     this.#drawRoles();
     this.#drawMessages();
     this.#drawHandlers();
+    this.#drawSuspect();
     this.#drawCauses();
     this.#nameMessages();
     this.#drawViolations();
     context.restore();
     this.#drawAxis();
     this.#drawSteps();
+    this.ondraw?.();
+  }
+
+  /** Marks the step that most likely went wrong. */
+  #drawSuspect() {
+    const { context, run } = this;
+    const [x, y] = [this.x(run.suspect?.at_s), this.place[run.nodes.indexOf(run.suspect?.node)]];
+    if (!(x >= this.gutter && y > 0)) return;
+    context.beginPath();
+    context.arc(x, y, 11, 0, 7);
+    context.strokeStyle = this.colour("fail");
+    context.lineWidth = 2;
+    context.stroke();
+    this.#label(`suspect: ${firstWord(run.suspect.what)}`, x, y + 20, this.colour("fail"), "center");
   }
 
   /** A search looks at all events, even if the diagram is restricted. */
@@ -123,7 +138,7 @@ export class Diagram {
     context.textAlign = "left";
   }
 
-  #measure() {
+  #measure(target) {
     const { canvas } = this;
     const lanes = this.lanes.length;
     this.step = lanes <= 4 ? 72 : lanes <= 6 ? 56 : lanes <= 10 ? 42 : lanes <= 16 ? 34 : 26;
@@ -135,7 +150,7 @@ export class Diagram {
       canvas.height = Math.round(this.height * scale);
       canvas.style.height = `${this.height}px`;
     }
-    this.context = canvas.getContext("2d");
+    this.context = target ?? canvas.getContext("2d");
     this.context.setTransform(scale, 0, 0, scale, 0, 0);
     const style = getComputedStyle(canvas);
     const colours = new Map(); // Cached, because a lookup is slower than drawing a line.
@@ -163,7 +178,7 @@ export class Diagram {
   #label(text, x, y, colour, align = "left") {
     const { context } = this;
     const width = context.measureText(text).width;
-    const left = align === "center" ? Math.min(x - width / 2, this.width - width - 2) : x;
+    const left = align === "center" ? Math.max(Math.min(x - width / 2, this.width - width - 2), this.gutter) : x;
     if (x > this.width) return;
     const box = [left - 3, y - 6, left + width + 3, y + 6];
     const taken = this.labels.some((b) => box[0] < b[2] && b[0] < box[2] && box[1] < b[3] && b[1] < box[3]);
@@ -296,7 +311,7 @@ export class Diagram {
   /** Returns the messages that overlap the view, or only the marked ones if there are too many. */
   #messagesInView() {
     const { timeline, view, found } = this;
-    const first = firstAtLeast(this.latest, view.from);
+    const first = firstAtLeast(timeline.latest, view.from);
     const end = firstAtLeast(timeline.sent, view.until);
     const list = [];
     const chosen = new Set(this.chosen);
@@ -461,17 +476,6 @@ export class Diagram {
     }
     return best;
   }
-}
-
-/** The running maximum of arrival times. It is sorted, so a view can search it for its first message. */
-function latestArrivals(timeline) {
-  const latest = new Float64Array(timeline.sent.length);
-  let most = 0;
-  for (let m = 0; m < latest.length; ++m) {
-    most = Math.max(most, timeline.sent[m], timeline.arrived[m] || 0);
-    latest[m] = most;
-  }
-  return latest;
 }
 
 /** Draws an arrowhead: doubled for a duplicate, a cross for a lost message, and a bar for one that was cut off. */

@@ -5,26 +5,33 @@ import { Details, messageInWords } from "./details.js";
 import { Diagram } from "./diagram.js";
 import { command, element } from "./dom.js";
 import { follow } from "./gestures.js";
-import { relevant } from "./relevance.js";
+import { lostMessage, relevant } from "./relevance.js";
+import { saveLinks } from "./save.js";
 import { find } from "./search.js";
+import { SvgContext } from "./svg_context.js";
+import { vectorDrawings } from "./svg_file.js";
 import { count, plural } from "./text.js";
-import { firstAtLeast } from "./timeline.js";
+import { eventsInView, firstAtLeast } from "./timeline.js";
 import { View } from "./view.js";
 
 const keys = [
   ["← →", "cause / effect"],
   ["↑ ↓", "previous / next event on this node"],
   ["j k", "next / previous step of the causal trace"],
+  [", .", "previous / next event"],
   ["n p", "next / previous violation"],
   ["+ −", "zoom"],
   ["a d", "pan"],
   ["0", "whole run"],
-  ["/", "search for events that match all words"],
+  ["/", "search for events that match all words, such as #423, 1.45s or a changed field"],
 ];
 
 export class Explorer {
-  /** Renders into `root`, which must be in the document. Key events are read from `listener`. */
-  constructor(root, run, listener = root) {
+  /** Of several runs on a page, the keys go to the one that was opened or used last. */
+  static #active;
+
+  /** Renders into `root`, which must be in the document, and is a part of `report`. */
+  constructor(root, run, report) {
     this.run = run;
     this.timeline = run.timeline;
     this.view = new View(0, run.end);
@@ -41,7 +48,7 @@ export class Explorer {
     this.gap = element("div", { class: "gap", hidden: true });
     root.replaceChildren(
       tools,
-      element("div", { class: "diagram" }, element("div", {}, drawing, this.gap, legend(run)), panel),
+      element("div", { class: "diagram" }, element("div", {}, drawing, this.gap), panel, legend(run)),
     );
     this.root = root;
     this.canvas = canvas;
@@ -64,7 +71,17 @@ export class Explorer {
       select: (near) => this.select(near, false),
       hover: (near, x, y) => this.#name(tip, near, x, y),
     });
-    listener.addEventListener("keydown", (event) => this.#key(event));
+    Explorer.#active = this;
+    for (const type of ["pointerdown", "focusin"]) report.addEventListener(type, () => (Explorer.#active = this));
+    addEventListener("keydown", (event) => Explorer.#active === this && this.#key(event));
+    this.#showMoment(drawing);
+    vectorDrawings.set(canvas, () => {
+      const context = new SvgContext(this.diagram.width, this.diagram.height);
+      this.diagram.draw(context);
+      this.diagram.draw();
+      return context.root;
+    });
+    tools.firstChild.append(saveLinks(drawing, "diagram", () => eventsInView(this.timeline, this.view)));
     // Redraw immediately, because printing does not wait for the next frame.
     for (const media of ["print", "(prefers-color-scheme: dark)"]) {
       matchMedia(media).addEventListener("change", () => this.diagram.draw());
@@ -75,6 +92,36 @@ export class Explorer {
     const span = this.diagram.only ? run.violation.at_s - this.relevant.from : 0;
     if (span > 3 * run.usualDelay) this.view.show(this.relevant.from - span * 0.08, run.violation.at_s + span * 0.04);
     else if (run.lead?.kind === "liveness") this.view.showAll();
+    const suspect = run.timeline.event.indexOf(run.suspect?.event);
+    if (run.lead?.kind === "liveness" && suspect >= 0) this.select({ handler: suspect }, false);
+    if (run.violation) return;
+    // A run without a violation opens in the middle of a fault or of its load, as far as that is recorded.
+    const load = Math.min(run.clients_stop_s, run.end);
+    const { from = 0, until = load } = run.faults.find((fault) => fault.from > load / 20) ?? {};
+    const stretch = this.timeline.stretches.findLast((s) => s.from <= (from + until) / 2);
+    const isNear = stretch && stretch.until > from;
+    this.view.seek({ time: Math.min((from + until) / 2, isNear ? stretch.until - run.usualDelay : until) });
+  }
+
+  /** A separate element marks the moment, so that playing does not redraw the diagram. */
+  #showMoment(drawing) {
+    const line = drawing.appendChild(element("div", { class: "moment" }));
+    const place = () => {
+      const x = this.diagram.x(this.view.moment.time);
+      line.hidden = !(x >= this.diagram.gutter && x <= this.diagram.width) || this.view.moment.event !== undefined;
+      line.style.left = `${x}px`;
+    };
+    this.diagram.ondraw = place;
+    this.view.followMoment(place);
+  }
+
+  /** Selects the next or the previous event that the diagram does not hide. */
+  step(by) {
+    const { timeline, view } = this;
+    const last = timeline.handlerAt(view.moment.time, view.moment.event);
+    let handler = by < 0 && timeline.event[last] !== view.moment.event ? last : last + by;
+    while (this.diagram.hidden[timeline.text[handler]]) handler += by;
+    if (handler in timeline.event) this.select({ handler }, true);
   }
 
   /** Restricts the diagram to the messages that matter for the violation, or shows all. */
@@ -85,8 +132,9 @@ export class Explorer {
   }
 
   /** Selects a handler or a message. If `moves` is set, scrolls it into view. */
-  select(selected, moves) {
+  select(selected, moves, walked = []) {
     const { timeline, view } = this;
+    this.walked = walked;
     this.diagram.selected = selected;
     this.details.show(selected);
     const time = selected.handler !== undefined ? timeline.at[selected.handler] : timeline.sent[selected.message];
@@ -94,6 +142,7 @@ export class Explorer {
     if (moves && !(time > view.from + margin && time < view.until - margin)) {
       view.show(time - view.length / 2, time + view.length / 2);
     }
+    if (time !== undefined) view.seek({ time, event: timeline.event[selected.handler] });
     const lane = timeline.node[selected.handler];
     if (lane !== undefined && !this.diagram.chosen.includes(lane)) {
       this.diagram.showLanes([...this.diagram.chosen, lane].sort((a, b) => a - b));
@@ -113,7 +162,6 @@ export class Explorer {
   /** Centres on a handler, zoomed in far enough to distinguish its most recent causes. */
   focusOn(handler) {
     const { timeline } = this;
-    this.walked = [];
     const chain = timeline.causesOf(handler).slice(0, 6);
     const first = chain.length > 1 ? chain.at(-1) : Math.max(timeline.changeBefore(handler), 0);
     const back = timeline.at[handler] - timeline.at[first];
@@ -131,6 +179,7 @@ export class Explorer {
     // Some violations are detected outside any handler, such as at the end of a run.
     const since = handler >= 0 ? violation.at_s - this.timeline.at[handler] : this.view.length / 2;
     if (since > this.view.length / 4) this.view.show(violation.at_s - since * 1.2, violation.at_s + since * 1.2);
+    if (since > 0) this.view.seek({ time: violation.at_s });
     if (moves) this.#toDiagram();
   }
 
@@ -143,11 +192,16 @@ export class Explorer {
   }
 
   /** Shows a line of the causal trace. */
-  showEvent({ event, at_s, node }) {
-    this.line = this.run.why.story.findIndex((line) => line.event === event);
+  showEvent(line) {
+    const { event, at_s, node } = line;
+    const { story } = this.run.why;
+    this.line = story.includes(line) ? story.indexOf(line) : story.findIndex((other) => other.event === event);
     const handler = this.timeline.handlerAt(at_s, event, node ? [node] : []);
+    const message = line.message?.lost ? lostMessage(this.timeline, line.message) : -1;
     if (handler >= 0 && this.timeline.covers(at_s, at_s)) this.focusOn(handler);
     else this.view.show(at_s - this.run.usualDelay * 10, at_s + this.run.usualDelay * 10);
+    if (message >= 0) this.select({ message }, true);
+    else if (this.timeline.event[handler] !== event) this.view.seek({ time: at_s, event });
     this.#toDiagram();
   }
 
@@ -160,6 +214,7 @@ export class Explorer {
     while (h < timeline.at.length && timeline.node[h] !== lane && timeline.at[h] - at_s < 1) ++h;
     if (timeline.covers(at_s, at_s) && timeline.node[h] === lane) this.focusOn(h);
     else this.view.show(at_s - this.run.usualDelay * 10, at_s + this.run.usualDelay * 10);
+    if (timeline.at[h] !== at_s) this.view.seek({ time: at_s });
     this.#toDiagram();
   }
 
@@ -212,18 +267,16 @@ export class Explorer {
     if (back) {
       const cause = timeline.leadingTo(handler);
       if (cause < 0) return;
-      this.walked.push(handler);
-      this.select({ handler: cause }, true);
+      this.select({ handler: cause }, true, [...this.walked, handler]);
     } else {
-      const next = this.walked.pop() ?? timeline.effectsOf(handler)[0];
-      if (next !== undefined) this.select({ handler: next }, true);
+      const next = this.walked.at(-1) ?? timeline.effectsOf(handler)[0];
+      if (next !== undefined) this.select({ handler: next }, true, this.walked.slice(0, -1));
     }
   }
 
   #beside(list) {
     const { handler } = this.diagram.selected;
     if (handler === undefined || list[handler] < 0) return;
-    this.walked = [];
     this.select({ handler: list[handler] }, true);
   }
 
@@ -236,6 +289,8 @@ export class Explorer {
       p: () => this.showViolation(Math.max(this.violation - 1, 0)),
       j: () => this.#tell(1),
       k: () => this.#tell(-1),
+      ".": () => this.step(1),
+      ",": () => this.step(-1),
       "/": () => this.root.querySelector("input[type=search]").focus(),
       "+": () => view.zoom(0.5),
       "=": () => view.zoom(0.5),

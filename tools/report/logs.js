@@ -1,6 +1,7 @@
 // Replicated logs as rows of entries, as in Figure 8 of the Raft paper.
 
 import { element } from "./dom.js";
+import { savable } from "./save.js";
 import { at } from "./text.js";
 
 const maxPanels = 5;
@@ -193,7 +194,16 @@ export function logPanels(run, show) {
       ),
       logGrid(run, all[i], step.at_s, columns, index, tints),
     );
-  return element(
+  const rows = steps.flatMap((step, i) =>
+    all[i].map((log) => [
+      step.letter,
+      step.at_s,
+      run.nodes[log.lane],
+      log.commit,
+      ...columns.map((k) => entryAt(log, k)?.term),
+    ]),
+  );
+  const figure = element(
     "figure",
     { class: "picture logs" },
     element("h2", {}, `How entry ${index} of term ${entry.term} was committed and then contradicted`),
@@ -205,4 +215,8 @@ export function logPanels(run, show) {
       all.flat().some((log) => log.first > columns[0]) && " A dot is an entry that was compacted or not recorded.",
     ),
   );
+  return savable(figure, "logs", () => [
+    ["step", "time_s", "server", "commit", ...columns.map((k) => `term_${k}`)],
+    ...rows,
+  ]);
 }

@@ -5,7 +5,7 @@
 //   plot.dot(3, 4.5, 0, seed);
 
 import { element, svg } from "./dom.js";
-import { saveButton } from "./save_chart.js";
+import { savable } from "./save.js";
 
 const plotWidth = 400;
 const dashes = ["none", "7 3", "2 3", "9 3 2 3", "4 4"];
@@ -30,7 +30,7 @@ const dotOf = (style, x, y) =>
 
 export function sample(style) {
   const marks = [strokeOf(style, "0,6 36,6", "median"), dotOf(style, 18, 6)];
-  return svg("svg", { class: "sample", width: 36, height: 12, "aria-hidden": true }, ...marks);
+  return svg("svg", { class: "sample", width: 36, height: 12, "aria-hidden": true, "data-style": style }, ...marks);
 }
 
 /** Returns round tick values that enclose the data. */
@@ -57,6 +57,7 @@ function scaleOf({ values, log, ticks = roundTicks(values, log), range = [ticks[
 
 export class Plot {
   #marks = [];
+  #data = [];
   #picked = -1;
 
   /** An axis: `show`, and `values` (with `log`) or `ticks` (with `range`). `pick` is called with a mark's seed. */
@@ -68,7 +69,7 @@ export class Plot {
     this.svg = svg("svg", { class: "plot", viewBox: `0 0 ${plotWidth} ${height}`, tabindex: 0, role: "group" });
     this.figure = element("figure", {}, element("figcaption", {}, caption), this.svg);
     this.svg.setAttribute("aria-label", this.figure.textContent);
-    this.figure.firstChild.prepend(saveButton(this.figure));
+    savable(this.figure, this.figure.textContent, () => this.#rows());
     for (const tick of this.x.ticks) {
       this.svg.append(svg("path", { class: "grid", d: `M${this.x.at(tick)} 10V${this.bottom}` }));
       this.text(this.x.at(tick), height - 6, x.show(tick), "middle");
@@ -95,11 +96,24 @@ export class Plot {
   /** `kind` is "seed", "median" or "interval". Points without a value are skipped. */
   line(points, style, kind, seed) {
     const places = points.filter(([, y]) => y != null).map(([x, y]) => `${this.x.at(x)},${this.y.at(y)}`);
+    for (const [x, y] of points) this.#data.push({ style, kind, seed, x, y });
     this.#add(strokeOf(style, places.join(" "), kind), seed);
   }
 
   dot(x, y, style, seed) {
+    this.#data.push({ style, kind: "dot", seed, x, y });
     this.#add(dotOf(style, this.x.at(x), this.y.at(y)), seed);
+  }
+
+  /** A series has its name in the figure's legend, or else in that of the page. */
+  #rows() {
+    const nameOf = (style) =>
+      [this.figure, document]
+        .map((where) => where.querySelector(`.sample[data-style="${style}"]`))
+        .find(Boolean)
+        ?.parentElement.textContent.trim();
+    const rows = this.#data.map(({ style, kind, seed, x, y }) => [nameOf(style), kind, seed?.name, x, y]);
+    return [["series", "mark", "run", "x", "y"], ...rows];
   }
 
   #add(mark, seed) {

@@ -8,7 +8,7 @@ function handlerOf(timeline, { event, at_s, node }) {
   return h >= 0 && timeline.nodes[timeline.node[h]] === node && Math.abs(timeline.at[h] - at_s) < 1e-9 ? h : -1;
 }
 
-function lostMessage(timeline, { from, to, sent_at_s }) {
+export function lostMessage(timeline, { from, to, sent_at_s }) {
   for (let m = firstAtLeast(timeline.sent, sent_at_s - 1e-9); timeline.sent[m] <= sent_at_s + 1e-9; ++m) {
     if (timeline.nodes[timeline.from[m]] === from && timeline.nodes[timeline.to[m]] === to) return m;
   }

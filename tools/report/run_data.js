@@ -1,32 +1,24 @@
 // Converts a run report's data to the form that its components use.
 
+import { statusesOf } from "./cluster_state.js";
 import { findConflict, Logs } from "./logs.js";
 import { roundDurations } from "./text.js";
 import { Timeline } from "./timeline.js";
 
-/** Returns the sequence of roles for each lane. */
+/** Returns for each lane the periods with one role and term. */
 function periodsOf(data, end) {
-  const lanes = data.nodes.map(() => []);
-  const { at_ns = [], node = [], role = [], term = [] } = data.role_changes;
-  (at_ns ?? []).forEach((at, i) => {
-    const lane = lanes[node[i]];
-    if (lane.length > 0) lane.at(-1).until = at / 1e9;
-    lane.push({ name: role[i], rank: data.roles.indexOf(role[i]), term: term[i], from: at / 1e9, until: end });
-  });
-  return lanes;
-}
-
-/** A node without roles records no restart, so the end of the crash is used instead. */
-function endWithCrashes(periods, faults) {
-  periods.forEach((list, lane) => {
-    for (const down of list.filter(({ name }) => name === "down")) {
-      const crash = faults.find(
-        (fault) => fault.from === down.from && fault.until > fault.from && fault.on.includes(lane),
-      );
-      if (crash) down.until = Math.min(down.until, crash.until);
+  const statuses = statusesOf(data.cluster);
+  return data.nodes.map((node) => {
+    const periods = [];
+    for (const { at, role, term, condition } of statuses[data.cluster.servers.indexOf(node)] ?? []) {
+      const name = condition === "down" ? "down" : role;
+      const last = periods.at(-1);
+      if (last && last.name === name && last.term === term) continue;
+      if (last) last.until = at;
+      periods.push({ name, rank: data.roles.indexOf(name), term: name ? term : 0, from: at, until: end });
     }
+    return periods;
   });
-  return periods;
 }
 
 /** Returns the periods in which any fault was active. */
@@ -76,7 +68,8 @@ export function readRun(data) {
     violations: violations.filter(
       (v, i) => v.event !== violations[i - 1]?.event || v.message !== violations[i - 1]?.message,
     ),
-    periods: endWithCrashes(periodsOf(data, end), faults),
+    periods: periodsOf(data, end),
+    suspect: data.why.story.find((line) => line.suspect),
     slice: data.slice_s,
     mostActive: Math.max(1, ...data.activity.map((counts) => Math.max(...counts))),
     usualDelay: usualDelay(timeline),

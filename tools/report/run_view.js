@@ -1,5 +1,7 @@
 // The body of a run's report. It leads with the picture that fits the failure.
 
+import { keepInAddress } from "./address.js";
+import { ClusterView } from "./cluster.js";
 import { element } from "./dom.js";
 import { evidencePicture } from "./evidence.js";
 import { Explorer } from "./explorer.js";
@@ -19,8 +21,8 @@ function decisiveTime(run) {
   return run.faults.findLast(({ from }) => from <= run.violation.at_s)?.from ?? run.violation.at_s;
 }
 
-/** Renders into `root`, which must be in the document, and returns the explorer. It reads keys from `listener`. */
-export function showRun(root, run, listener = root) {
+/** Renders into `root`, which must be in the document, and returns the explorer. The page's only run `ownsAddress`. */
+export function showRun(root, run, ownsAddress = false) {
   const output = run.output.lines.length > 0 ? new Output(run, decisiveTime(run)) : undefined;
   const showEvent = (event) => explorer.showEvent(event);
   const showMoment = (moment) => {
@@ -34,13 +36,16 @@ export function showRun(root, run, listener = root) {
   const diagram = element("section", { class: !evidence && !chartsLead && "picture" });
   const logs = run.conflict && logPanels(run, showEvent);
   const trace = story(run, showEvent);
+  const cluster = run.cluster.servers.length > 1 && element("section", { class: "cluster" });
   const parts =
     evidence || chartsLead
-      ? [evidence ?? charts, output?.root, trace, diagram, evidence && charts]
-      : [logs, diagram, output?.root, trace, charts];
+      ? [!run.violation && cluster, evidence ?? charts, output?.root, trace, cluster, diagram, evidence && charts]
+      : [!run.violation && cluster, logs, diagram, cluster, output?.root, trace, charts];
   const traceLeads = hasCalls(run.why) || run.why.interleaving;
   root.replaceChildren(...new Set([traceLeads && trace, ...parts].filter(Boolean)));
-  const explorer = new Explorer(diagram, run, listener);
+  const explorer = new Explorer(diagram, run, root);
   timeSeries(charts, run, explorer.view, chartsLead);
+  const clusterView = cluster ? new ClusterView(cluster, run, explorer) : undefined;
+  if (ownsAddress) keepInAddress(explorer, clusterView);
   return explorer;
 }

@@ -1,12 +1,36 @@
 // Finds the handlers and messages that match search terms and selected names.
 
+import { compared, seconds } from "./text.js";
 import { cut, duplicated, lost } from "./timeline.js";
 
 const fates = { lost, blocked: cut, cut, duplicated };
 
+/** Returns a test for the times that a word such as "1.45s" or "1.45" rounds or truncates. */
+function timeTest(word) {
+  const time = /[.a-zµ]/.test(word) ? seconds(word) : undefined;
+  if (time === undefined) return () => false;
+  const step = seconds(word.replace(/\d/g, "0").replace(/0(\D*)$/, "1$1"));
+  return (at) => at >= time - step / 2 && at < time + step;
+}
+
+/** Returns a test for the handlers that change a field with this name, at any depth. */
+function changeTest(timeline, word) {
+  const key = `${word}=`;
+  const differ = (before, after) =>
+    compared(before, after).some(
+      ([name, old = "", now = ""]) =>
+        old !== now &&
+        (name.toLowerCase() === word || (now.startsWith("{") && differ(old.slice(1, -1), now.slice(1, -1)))),
+    );
+  return (h) => {
+    const { before, after } = timeline.statesOf(h);
+    return before !== after && Boolean(before) && after?.toLowerCase().includes(key) && differ(before, after);
+  };
+}
+
 /**
- * Each word must be in the text, or name a node that it is on, from or to, the kind or the fate:
- * "AppendEntries n3 cut". Returns a byte for each handler and each message, 1 where it is found, and
+ * Each word must be in the text, or name a node that it is on, from or to, the kind, the fate, the event's number,
+ * its time or a field that it changed: "AppendEntries n3 cut". Returns a byte for each handler and each message, 1 where it is found, and
  * all of them by time; a message that was handled is its handler.
  */
 export function find(timeline, query) {
@@ -15,14 +39,23 @@ export function find(timeline, query) {
   const tests = words.map((word) => {
     const node = timeline.nodes.indexOf(word);
     const fate = fates[word] ?? 0;
-    const inText = texts.map((text) => node < 0 && text.includes(word));
-    const message = (m) =>
+    const inText = texts.map((text) => node < 0 && !word.startsWith("#") && text.includes(word));
+    const event = Number(/^#?\d[\d,]*$/.test(word) && word.replace(/\D/g, ""));
+    const [isThen, changes] = [timeTest(word), changeTest(timeline, word)];
+    const matches = (m) =>
       timeline.from[m] === node || timeline.to[m] === node || inText[timeline.payload[m]] || timeline.fate[m] & fate;
+    const message = (m) => {
+      const h = timeline.handledBy[m];
+      return h < 0 ? matches(m) || isThen(timeline.sent[m]) : handler(h);
+    };
     const handler = (h) =>
       timeline.node[h] === node ||
       inText[timeline.text[h]] ||
       inText[timeline.kind[h]] ||
-      (timeline.message[h] >= 0 && message(timeline.message[h]));
+      timeline.event[h] === event ||
+      isThen(timeline.at[h]) ||
+      (timeline.message[h] >= 0 && matches(timeline.message[h])) ||
+      changes(h);
     return { handler, message };
   });
   const handlers = Uint8Array.from(timeline.event, (_, h) => (tests.every(({ handler }) => handler(h)) ? 1 : 0));

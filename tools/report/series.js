@@ -54,8 +54,9 @@ export function measuresOf(run, byService) {
   const calm = firstFault >= end / 40 && firstFault < end - 1 ? firstFault : Math.floor(end / 5);
   const measures = new Map();
   for (const { kind, name, lane, values } of list) {
+    if (values.some((value) => Math.abs(value) > Number.MAX_SAFE_INTEGER)) continue; // A hash has no trend.
     const title = { field: name, counter: `${name} per second`, sent: `${name} sent per second` }[kind];
-    if (!measures.has(title)) measures.set(title, { title, kind, owners: new Map() });
+    if (!measures.has(title)) measures.set(title, { title, name, kind, owners: new Map() });
     const { owners } = measures.get(title);
     const owner = ownerOf(run, lane, byService);
     owners.set(owner, [...(owners.get(owner) ?? []), kind === "field" ? values : ratesOf(values, interval)]);
@@ -71,11 +72,12 @@ export function measuresOf(run, byService) {
     return { owner: label, label: name, values: kind === "field" ? values : smoothed(values, interval), score };
   };
   return [...measures.values()]
-    .map(({ title, kind, owners }) => {
+    .map(({ title, name, kind, owners }) => {
       const all = [...owners].map(([label, parts]) => lineOf(kind, label, parts));
       const moved = all.toSorted((a, b) => b.score - a.score).slice(0, maxLines);
       const lines = all.filter((line) => moved.includes(line));
-      return { title, lines, omitted: all.length - lines.length, score: moved[0].score };
+      const about = kind === "field" ? `The field ${name} of each node's state.` : run.definitions?.[name];
+      return { title, about, lines, omitted: all.length - lines.length, score: moved[0].score };
     })
     .sort((a, b) => b.score - a.score);
 }
@@ -92,13 +94,14 @@ export function timeSeries(root, run, view, leads) {
   const places = new Map();
 
   const draw = (title) => {
-    const { lines, omitted } = measures.find((measure) => measure.title === title);
+    const { about, lines, omitted } = measures.find((measure) => measure.title === title);
     const owners = [...new Set(run.nodes.map((_, lane) => ownerOf(run, lane, byService)))];
     const colourOf = (line, i) => `series-${line.owner && owners.length <= 8 ? owners.indexOf(line.owner) : i}`;
     if (!places.has(title)) places.set(title, grid.appendChild(element("div")));
     places.get(title).replaceChildren();
     chart(places.get(title), run, view, {
       label: title,
+      about,
       note: `peak ${compact(Math.max(...lines.flatMap(({ values }) => values)))}${omitted > 0 ? `, ${omitted} calmer nodes omitted` : ""}`,
       times: lines[0].values.map((_, i) => Math.min(i * run.series.interval_s, run.end)),
       series: lines.map((line, i) => ({ ...line, colour: colourOf(line, i) })),

@@ -3,20 +3,30 @@
 import { chart } from "./charts.js";
 import { element, section, withCode } from "./dom.js";
 import { interleaving } from "./interleaving.js";
+import { savable } from "./save.js";
 import { hasCalls, sequence } from "./sequence.js";
 import { at, roundDurations } from "./text.js";
 
 const percent = ({ failed, of }) => `${Math.round((100 * failed) / of)}%`;
 
-function inWords({ what, changed, content, notes }) {
-  const more = [content, changed, ...(notes ?? [])].filter(Boolean).join("; ");
+const mostChanges = 4;
+
+function inWords({ what, changes, changed: all, excerpt, notes }) {
+  const first = changes
+    .slice(0, mostChanges)
+    .map(({ field, before, after }) => `${field} ${before || "none"} -> ${after || "none"}`);
+  const changed =
+    changes.length > mostChanges + 2 ? `${first.join(", ")}, and ${changes.length - mostChanges} more changes` : all;
+  const more = [excerpt, changed, ...(notes ?? [])].filter(Boolean).join("; ");
   return [roundDurations(what), more && element("span", { class: "dim" }, ` ${more}`)];
 }
 
-function decision({ decided, undecided, missing }, show) {
+function decision({ decided, undecided, missing, story: lines }, show) {
   if (missing) return element("p", { class: "dim" }, withCode(missing));
   if (!decided && !undecided) return undefined;
   if (!decided) return element("p", {}, `${undecided[0].toUpperCase()}${undecided.slice(1)}.`);
+  // Such an event has merely chosen a timeout or a latency.
+  if (decided.what === "boot" || !lines.some(({ event }) => event === decided.event)) return undefined;
   return element(
     "p",
     {},
@@ -36,13 +46,19 @@ export function story({ why }, show) {
   const row = (line) =>
     element(
       "li",
-      { class: line.mark },
+      { class: `${line.mark} ${line.suspect ? "suspect" : ""}` },
       element("button", { type: "button", class: "link", onclick: () => show(line) }, at(line.at_s, 1e-3)),
       element("span", {}, line.node ?? ""),
-      element("span", { class: "what" }, inWords(line)),
+      element(
+        "span",
+        { class: "what" },
+        inWords(line),
+        element("span", { class: "dim" }, ` #${line.event}`),
+        line.suspect && element("b", {}, " ← suspect"),
+      ),
     );
   const reasons = new Map(why.story.map((line) => [line.mark, line.reason]));
-  return section(
+  const trace = section(
     "Causal trace",
     summary.map((sentence) => element("p", { class: "cause" }, withCode(roundDurations(sentence)))),
     why.interleaving && interleaving(why.interleaving),
@@ -56,6 +72,8 @@ export function story({ why }, show) {
     ),
     decision(why, show),
   );
+  const columns = ["at_s", "event", "node", "what", "content", "changed", "mark", "suspect"];
+  return savable(trace, "causal trace", () => [columns, ...why.story.map((line) => columns.map((name) => line[name]))]);
 }
 
 /** Charts the fraction of reseeded replays from each time that failed like the original run. */

@@ -7,6 +7,8 @@ import { notChecked } from "./verdict.js";
 const verdictCell = (name) => element("span", { class: `verdict ${name}` }, name);
 const toTime = (time, show) => element("button", { type: "button", class: "link", onclick: show }, at(time));
 
+const defined = (text) => element("p", { class: "definition" }, text);
+
 function checks({ result, violation }) {
   return section(
     "Checks",
@@ -52,7 +54,12 @@ function operations(run, show) {
   const headings = ["time", "client", "request", "outcome", "latency"];
   return [
     slow.length > 0 && section("Slowest operations", long(headings, slow.map(row))),
-    failed.length > 0 && section("Unsuccessful operations", long(headings, failed.map(row))),
+    failed.length > 0 &&
+      section(
+        "Unsuccessful operations",
+        long(headings, failed.map(row)),
+        failed.length < run.unserved && defined(`These are the first ${failed.length} of ${count(run.unserved)}.`),
+      ),
   ];
 }
 
@@ -71,7 +78,9 @@ function quantiles({ quantiles: list }) {
       ]),
       { class: "quantiles" },
     ),
-    element("p", { class: "dim" }, "Successful operations only. The bars use a logarithmic scale."),
+    defined(
+      "The time until the response, for the successful operations that began after the first response and before the end of the scenario's duration. An operation that had not ended when the run did also counts, with its wait so far but at least the median. The bars use a logarithmic scale.",
+    ),
   );
 }
 
@@ -82,7 +91,7 @@ function incidents({ result }, show) {
   return section(
     "Client impact of faults",
     long(
-      ["time", "fault", "outage", "recovery", "unavailable", "unknown", "clients"],
+      ["time", "fault", "outage", "full throughput", "unavailable ops", "unknown ops", "clients hit"],
       result.incidents.map((i) => [
         toTime(i.from_s, () => show({ at_s: i.from_s, client: i.on[0] })),
         element("span", { title: i.faults.join(", ") }, i.faults.length > 1 ? "several" : i.faults),
@@ -92,6 +101,9 @@ function incidents({ result }, show) {
         count(i.unknown),
         element("span", { title: i.clients.join(" ") }, count(i.clients.length)),
       ]),
+    ),
+    defined(
+      "Outage: the longest time in which a client waited and no operation succeeded. Full throughput: the time from the start of the fault until three windows in a row had 90% of the expected successes; a run can end before that, and still pass the check “recovery”, which only asks for responses. An unavailable operation had no effect, and an unknown one may have had. A client is hit if it had either, or waited longer than the outage threshold.",
     ),
   );
 }
@@ -111,10 +123,27 @@ function load({ result }) {
         s.knee && "knee",
       ]),
     ),
+    defined(
+      "Each row is a step of the load. The knee is the step with the best ratio of throughput to median latency.",
+    ),
   );
 }
 
-function figures({ result, all_nodes }) {
+const meanings = {
+  operations: "rejected: the result was “no”; unavailable: not processed; unknown: may have taken effect",
+  throughput: "successful responses, from the first response to the end of the scenario's duration",
+  "during faults": "the same while any fault was active",
+  capacity: "the highest rate of served operations in any step of the load",
+  available: "outside of outages, in which no operation succeeds and one waits longer than the threshold",
+  attempts: "requests that clients sent, with retries",
+  "per operation": "the totals in the time of the throughput, divided by its successful responses",
+  "longest gap": "while a client was waiting",
+  messages: "lost: dropped at random or by a fault; blocked: stopped by a partition, or its receiver was down",
+  events: "handlers, disk operations and faults",
+  digest: "a hash of all events, which a replay repeats",
+};
+
+function figures({ result, all_nodes, definitions }) {
   const { outcomes, messages, per_operation: each, during_faults: during, capacity } = result;
   const rows = [
     [
@@ -157,7 +186,11 @@ function figures({ result, all_nodes }) {
     ...gapRows(result.gaps).map(([kind, names]) => ["not simulated", `${kind}: ${names}`]),
     ...result.notes.map((note) => ["note", note]),
   ];
-  return section("Metrics", table(undefined, rows.filter(Boolean)));
+  const explained = ([name, value]) => {
+    const meaning = [meanings, definitions].find((known) => Object.hasOwn(known, name))?.[name];
+    return [name, [value, meaning && defined(meaning)]];
+  };
+  return section("Metrics", table(undefined, rows.filter(Boolean).map(explained)));
 }
 
 /** `show` is called with a time or an operation to display in the diagram. */
@@ -171,7 +204,10 @@ export function tables(run, show) {
         run.faults.map((fault) => [
           toTime(fault.from, () => show({ at_s: fault.from, client: fault.nodes[0] })),
           fault.name,
-          [fault.nodes.slice(0, 8).join(" "), fault.detail && ` (${fault.detail})`],
+          [
+            fault.nodes.length > 16 ? plural(fault.nodes.length, "node") : fault.nodes.join(" "),
+            fault.detail && ` (${fault.detail})`,
+          ],
           fault.until > fault.from ? lasting(fault.until - fault.from) : "",
         ]),
       ),

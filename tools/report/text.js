@@ -36,11 +36,8 @@ export function seconds(text) {
   return Number(found[1]) * size[found[2] ?? "s"];
 }
 
-/**
- * What a described value has: of "AppendEntries term=1 prev={index=7 term=1}" the name and
- * [["term", "1"], ["prev", "{index=7 term=1}"]]. A part without a name belongs to the one before it.
- */
-export function described(text) {
+/** Splits a text at the blanks that are outside of brackets and quotes. */
+export function splitOutsideBrackets(text) {
   const parts = [];
   let depth = 0;
   let quoted = false;
@@ -55,9 +52,17 @@ export function described(text) {
       begin = i + 1;
     }
   }
+  return parts;
+}
+
+/**
+ * What a described value has: of "AppendEntries term=1 prev={index=7 term=1}" the name and
+ * [["term", "1"], ["prev", "{index=7 term=1}"]]. A part without a name belongs to the one before it.
+ */
+export function described(text) {
   const fields = [];
   let name = "";
-  for (const part of parts) {
+  for (const part of splitOutsideBrackets(text)) {
     const named = /^([A-Za-z_][\w.]*)=(.*)$/s.exec(part);
     if (named) fields.push([named[1], named[2]]);
     else if (fields.length > 0) fields.at(-1)[1] += ` ${part}`;

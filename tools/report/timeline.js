@@ -69,6 +69,7 @@ export class Timeline {
     this.fate = take(messages, "fate", undefined, Uint8Array);
     this.sender = take(messages, "handler", handler, Int32Array);
 
+    this.latest = latestArrivals(this);
     this.handledBy = new Int32Array(this.from.length).fill(none);
     this.previous = new Int32Array(this.event.length).fill(none); // On the same node, in the same period.
     this.next = new Int32Array(this.event.length).fill(none);
@@ -161,6 +162,42 @@ export class Timeline {
   covers(from, until) {
     return this.stretches.some((s) => s.from <= from && until <= s.until);
   }
+}
+
+/** The running maximum of arrival times. It is sorted, so a view can search it for its first message. */
+function latestArrivals(timeline) {
+  const latest = new Float64Array(timeline.sent.length);
+  let most = 0;
+  for (let m = 0; m < latest.length; ++m) {
+    most = Math.max(most, timeline.sent[m], timeline.arrived[m] || 0);
+    latest[m] = most;
+  }
+  return latest;
+}
+
+/** Returns a heading, and a row for each handler and each undelivered message in a range of time. */
+export function eventsInView(timeline, { from, until }) {
+  const { nodes, texts } = timeline;
+  const rows = [];
+  for (let h = firstAtLeast(timeline.at, from); timeline.at[h] <= until; ++h) {
+    const m = timeline.message[h];
+    const origin = [nodes[timeline.from[m]], timeline.sent[m]];
+    rows.push([
+      timeline.at[h],
+      timeline.event[h],
+      nodes[timeline.node[h]],
+      texts[timeline.kind[h]],
+      ...origin,
+      timeline.textOf(h),
+    ]);
+  }
+  for (let m = firstAtLeast(timeline.sent, from); timeline.sent[m] <= until; ++m) {
+    if (timeline.handledBy[m] >= 0) continue;
+    const kind = timeline.fate[m] & cut ? "blocked" : timeline.fate[m] & lost ? "lost" : "not handled";
+    const origin = [nodes[timeline.from[m]], timeline.sent[m]];
+    rows.push([timeline.sent[m], "", nodes[timeline.to[m]], kind, ...origin, texts[timeline.payload[m]]]);
+  }
+  return [["time_s", "event", "node", "kind", "from", "sent_s", "text"], ...rows.sort((a, b) => a[0] - b[0])];
 }
 
 export function firstWord(text) {

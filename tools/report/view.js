@@ -2,6 +2,9 @@
 
 export class View {
   #followers = [];
+  #followersOfMoment = [];
+  /** The moment that the cluster shows: { time }, or { time, event } just after an event. */
+  moment = { time: 0 };
 
   /** `from` and `until` span the whole run. `closest` is the shortest range allowed. */
   constructor(from, until, closest = 1e-7) {
@@ -17,6 +20,20 @@ export class View {
 
   follow(follower) {
     this.#followers.push(follower);
+  }
+
+  followMoment(follower) {
+    this.#followersOfMoment.push(follower);
+    follower();
+  }
+
+  /** Moves the moment. The range turns a page if the moment leaves it. */
+  seek(moment) {
+    this.moment = moment;
+    if (moment.time < this.from || moment.time > this.until) {
+      this.show(moment.time - this.length * 0.1, moment.time + this.length * 0.9);
+    }
+    for (const follower of this.#followersOfMoment) follower();
   }
 
   /** Keeps the length at either end of the run. Up to a third of the view may lie beyond the end. */

@@ -183,7 +183,7 @@ std::string crashes_junit(const CrashOptions& options, const CrashResult& result
 std::string crashes_page(const CrashOptions& options, const CrashResult& result) {
   return host::page(
       fmt::format("{}: {}", host::Masker().text(host::utf8(options.run)), name_of(result.verdict)),
-      "crashes.js", host::Masker().json(crashes_json(options, result)), "crashes.css");
+      "crashes.js", host::Masker().json(crashes_json(options, result)), {"crashes.css"});
 }
 
 }  // namespace seedbed::crashes

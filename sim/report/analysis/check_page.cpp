@@ -50,7 +50,7 @@ std::string check_page(const CheckPage& about) {
                        {"evidence", CheckJson::parse(evidence)},
                        {"nemesis", failed ? nemesis_json(about.source) : CheckJson::array()}};
   return page(fmt::format("{}: {}", about.name, name_of(about.report.verdict)), "check.js",
-              data.dump(-1, ' ', false, CheckJson::error_handler_t::replace), "pictures.css");
+              data.dump(-1, ' ', false, CheckJson::error_handler_t::replace), {"pictures.css"});
 }
 
 }  // namespace seedbed::host

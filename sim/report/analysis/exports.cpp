@@ -151,19 +151,24 @@ class PerfettoExport : public Export {
   }
 
   void write_end() override {
+    std::size_t number = 1;
     for (const FaultRecord* fault : faults()) {
       const bool lasts = fault->info->end != nullptr;
       const Time until = fault->until.value_or(lasts ? run().world().now() : fault->at);
       std::string on;
       for (const NodeId n : fault->on) on += " " + name(n);
-      add({{"ph", "X"},
-           {"pid", kFaults},
-           {"tid", fault->on[0].value},
-           {"name", fmt::format("{}{}", fault->name, on)},
-           {"cat", "fault"},
-           {"ts", microseconds(fault->at)},
-           {"dur", std::max(1.0, microseconds(until) - microseconds(fault->at))},
-           {"args", {{"detail", fault->detail}}}});
+      // Faults overlap without nesting, which only asynchronous events may do.
+      for (const auto& [phase, at] : {std::pair("b", fault->at), std::pair("e", until)}) {
+        add({{"ph", phase},
+             {"pid", kFaults},
+             {"tid", fault->on[0].value},
+             {"id2", {{"local", fmt::format("{:#x}", number)}}},
+             {"name", fmt::format("{}{}", fault->name, on)},
+             {"cat", "fault"},
+             {"ts", microseconds(at)},
+             {"args", {{"detail", fault->detail}}}});
+      }
+      ++number;
     }
     write("]}\n");
   }

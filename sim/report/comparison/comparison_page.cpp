@@ -177,7 +177,7 @@ std::string comparison_page(const std::vector<BenchRow>& rows) {
   const std::string data = json.dump(-1, ' ', false, Json::error_handler_t::replace);
   const auto is_real = [](const BenchRow* row) { return row->scenario->protocol->real_programs; };
   return page(title, "comparison.js",
-              std::ranges::any_of(shown, is_real) ? Masker().json(data) : data, "comparison.css");
+              std::ranges::any_of(shown, is_real) ? Masker().json(data) : data, {"comparison.css"});
 }
 
 }  // namespace seedbed::host

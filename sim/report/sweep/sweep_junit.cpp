@@ -146,7 +146,6 @@ std::string sweep_junit(const SweepReport& report) {
     all.tests += suite.tests;
     all.failures += suite.failures;
     all.errors += suite.errors;
-    all.skipped += suite.skipped;
     suites += fmt::format(
         "  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"{}\" skipped=\"{}\">\n"
         "    <properties>\n{}    </properties>\n{}"
@@ -158,8 +157,8 @@ std::string sweep_junit(const SweepReport& report) {
   }
   return fmt::format(
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"seedbed sweep\" tests=\"{}\" "
-      "failures=\"{}\" errors=\"{}\" skipped=\"{}\" time=\"{:.3f}\">\n{}</testsuites>\n",
-      all.tests, all.failures, all.errors, all.skipped, report.wall_s, suites);
+      "failures=\"{}\" errors=\"{}\" time=\"{:.3f}\">\n{}</testsuites>\n",
+      all.tests, all.failures, all.errors, report.wall_s, suites);
 }
 
 }  // namespace seedbed::host

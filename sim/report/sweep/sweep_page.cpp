@@ -119,7 +119,8 @@ std::string sweep_page(const SweepReport& report, ResultStore& store, Listener& 
   }
   const std::string json = data.dump(-1, ' ', false, SweepJson::error_handler_t::replace);
   return page(fmt::format("Sweep: {}", name_of(verdict_of(report))), "sweep.js",
-              has_real_servers(report) ? Masker().json(json) : json, "pictures.css");
+              has_real_servers(report) ? Masker().json(json) : json,
+              {"pictures.css", "cluster.css"});
 }
 
 }  // namespace seedbed::host
