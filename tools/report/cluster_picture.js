@@ -109,7 +109,7 @@ export class ClusterPicture {
 
   #drawFlight(messages, selected) {
     const { timeline } = this.run;
-    const taken = []; // The points that have a label.
+    const taken = this.radius >= 13 ? this.points.map(({ x, y }) => ({ x, y: y + this.radius + 16 })) : []; // By labels.
     const marks = messages.slice(0, mostInFlight).flatMap(({ message, progress, isDropped }) => {
       const [from, to] = [timeline.from[message], timeline.to[message]].map((lane) => this.pointOfLane[lane]);
       if (!from || !to) return [];
@@ -119,7 +119,10 @@ export class ClusterPicture {
       const name = timeline.messageName(message);
       const look = `in-flight ${isDropped ? "dropped" : ""} ${message === selected ? "selected" : ""}`;
       const isFree = taken.every(({ x, y }) => Math.abs(y - head.y) > 14 || x < head.x - 90 || x > head.x + 110);
-      const label = messages.length <= mostNamedInFlight && isFree && taken.push(head) ? name : "";
+      const label =
+        messages.length <= mostNamedInFlight && isFree && head.x < this.size.width - 7 * name.length && taken.push(head)
+          ? name
+          : "";
       return svg(
         "g",
         { class: look, "data-message": message },

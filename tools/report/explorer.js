@@ -93,7 +93,11 @@ export class Explorer {
     if (span > 3 * run.usualDelay) this.view.show(this.relevant.from - span * 0.08, run.violation.at_s + span * 0.04);
     else if (run.lead?.kind === "liveness") this.view.showAll();
     const suspect = run.timeline.event.indexOf(run.suspect?.event);
-    if (run.lead?.kind === "liveness" && suspect >= 0) this.select({ handler: suspect }, false);
+    // If no handler has revealed the violation, the last one before it is unrelated.
+    if (suspect >= 0 && !run.timeline.event.includes(run.violation.event)) {
+      this.select({ handler: suspect }, false);
+      this.view.seek({ time: run.violation.at_s });
+    }
     if (run.violation) return;
     // A run without a violation opens in the middle of a fault or of its load, as far as that is recorded.
     const load = Math.min(run.clients_stop_s, run.end);

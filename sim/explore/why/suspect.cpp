@@ -179,6 +179,19 @@ std::optional<Suspect> suspect_of_rules(const Record& record, const Focus& focus
   return same;
 }
 
+/// Returns the last boot that ends a necessary fault, and changes its server's state.
+std::size_t restart_with_loss(const Record& record, const Mattered& mattered) {
+  for (std::size_t h = record.handlers().size(); h-- > 0;) {
+    const Record::Handler& step = record.handlers()[h];
+    if (step.kind != "boot" || record.effects(h).changes.empty()) continue;
+    for (const std::size_t f : mattered.confirmed_faults) {
+      const FaultRecord& fault = record.faults()[f];
+      if (fault.until == step.at && std::ranges::contains(fault.on, step.node)) return h;
+    }
+  }
+  return kNoHandler;
+}
+
 /// Returns when the last fault ended, or else when the record begins.
 Time start_of_calm(const Record& record) {
   Time since = record.handlers().front().at;
@@ -224,7 +237,8 @@ std::vector<std::string_view> never_received(const Record& record) {
 
 }  // namespace
 
-std::optional<Suspect> find_suspect(const Record& record, const Focus& focus, std::uint64_t last) {
+std::optional<Suspect> find_suspect(const Record& record, const Focus& focus,
+                                    const Mattered& mattered, std::uint64_t last) {
   const Violation& violation = focus.violation();
   if (record.handlers().empty()) return std::nullopt;
   if (const std::vector<Violation> broken = broken_rules(record, last); !broken.empty()) {
@@ -242,6 +256,13 @@ std::optional<Suspect> find_suspect(const Record& record, const Focus& focus, st
   }
   if (const std::size_t h = entry_of_value(record, focus, kNobody); h != kNoHandler)
     return h == focus.end() ? suspect_at(record, h) : suspect_of_value(record, h);
+  if (const std::size_t h = restart_with_loss(record, mattered); h != kNoHandler) {
+    Suspect suspect = suspect_at(record, h);
+    suspect.reason =
+        fmt::format("After a fault that the failure needs, {} restarts with another state at #{}.",
+                    record.name(suspect.line.node), suspect.line.event);
+    return suspect;
+  }
   std::size_t h = focus.end();
   while (h != kNoHandler && !record.is_server(record.handlers()[h].node))
     h = record.handlers()[h].cause;

@@ -6,8 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/explore/why/event_line.h"
-#include "sim/explore/why/focus.h"
+#include "sim/explore/why/story.h"
 
 namespace seedbed::detail {
 
@@ -18,11 +17,10 @@ struct Suspect {
   std::string reason = {};              // A sentence, or "" if the violation says it all.
 };
 
-/// Returns a step that breaks one of the protocol's rules, whether or not the scenario
-/// checks them. Otherwise it is the step at which the offending value entered a server's state, or
-/// that which sent the offending response, or in a stall one that should have made progress. `last`
-/// is the last event of the record.
-std::optional<Suspect> find_suspect(const Record& record, const Focus& focus, std::uint64_t last);
+/// Returns a step that breaks one of the protocol's rules, whether or not the scenario checks them.
+/// The manual lists what it takes otherwise. `last` is the last event of the record.
+std::optional<Suspect> find_suspect(const Record& record, const Focus& focus,
+                                    const Mattered& mattered, std::uint64_t last);
 
 /// Says which of the violation's fields have not changed since the last fault, and which messages
 /// no server has received. It is empty if all of them have changed.

@@ -133,7 +133,8 @@ void explain(const Record& record, const Focus& focus, const Mattered& mattered,
   }
   found.states = states_of(record, focus);
   if (budget.is_brief || has_calls || !record.has_states() || focus.violation().is_doubt) return;
-  const std::optional<detail::Suspect> suspect = detail::find_suspect(record, focus, last);
+  const std::optional<detail::Suspect> suspect =
+      detail::find_suspect(record, focus, mattered, last);
   if (suspect && !suspect->reason.empty()) found.summary.push_back(suspect->reason);
   const bool is_stall = is_liveness(record.scenario(), focus.violation());
   const std::string missing = is_stall ? detail::missing_change(record, focus) : "";
