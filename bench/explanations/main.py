@@ -40,13 +40,15 @@ def output_of(command: Sequence[str | Path], failure: Failure, codes: Sequence[i
 
 
 def score(program: Path, failure: Failure) -> Score:
-    why = json.loads(output_of([program, "why", *failure.arguments, "--json", "--memory", "2GiB"], failure, [0, 1]))
-    steps = [line for line in why["story"] if not (line["message"] or {}).get("lost")]
+    text = output_of([program, "why", *failure.arguments, "--json", "--memory", "2GiB"], failure, [0, 1, 3])
+    story = json.loads(text)["story"] if text else []  # A replay of a mutation may crash or hang.
+    steps = [line for line in story if not (line["message"] or {}).get("lost")]
     events = [str(line["event"]) for line in steps] or ["0"]
     effects = output_of([TOOLS / "seedbed-effects", *failure.arguments, "--events", *events], failure, [0])
     faulty = [line for line in steps if str(line["event"]) in effects.split()]
     # A program without suspects marks only the step at which the check failed.
-    return Score(bool(faulty), any(line.get("suspect", line["mark"] == "end") for line in faulty), len(why["story"]))
+    is_marked = any(line.get("suspect", line["mark"] == "end") for line in faulty)
+    return Score(bool(faulty), is_marked, len(story))
 
 
 def has_violation(program: str, failure: Failure) -> bool:
@@ -56,7 +58,8 @@ def has_violation(program: str, failure: Failure) -> bool:
 
 def mutants_of(protocol: str) -> list[Failure]:
     files = sorted((ROOT / "scenarios" / protocol / "mutants").glob("*.yaml"))
-    return [Failure(f"{protocol}/{path.stem}", [str(path)]) for path in files if "\nmutant:" in path.read_text()]
+    return [Failure(f"{protocol}/{path.stem}", [str(path)])
+            for path in files if "\nmutant:" in path.read_text()]
 
 
 def load_mutate() -> Any:
@@ -66,12 +69,12 @@ def load_mutate() -> Any:
     module: Any = importlib.util.module_from_spec(spec)
     sys.modules["mutate"] = module
     loader.exec_module(module)
-    module.SWITCH = module.SWITCH.replace("inline const int seedbed_active_mutation", "inline int seedbed_active_mutation")
+    module.SWITCH = module.SWITCH.replace("inline const int", "inline int")  # seedbed-effects turns it off.
     return module
 
 
 def generated_of(mutate: Any, protocol: str, work: Path, pick: int) -> Iterator[Failure]:
-    """Yields, in a random order, the mutations that fail a check of a swarm without the protocol's rules."""
+    """Yields, in a random order, the mutations that fail a swarm without the protocol's rules."""
     subject = mutate.built_in(protocol, False)
     sweeper = mutate.Sweeper(subject, mutate.build(subject, work, mutate.NO_MUTATION), SEEDS)
     arguments = mutate.swarm_arguments(subject, sweeper.library, False)
@@ -86,10 +89,10 @@ def generated_of(mutate: Any, protocol: str, work: Path, pick: int) -> Iterator[
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="tools/bench --explanations", description=__doc__)
-    parser.add_argument("--program", type=Path, default=TOOLS / "seedbed", help="the seedbed whose `why` is measured")
+    parser.add_argument("--program", type=Path, default=TOOLS / "seedbed", help="the seedbed to measure")
     parser.add_argument("--only", choices=PROTOCOLS, help="one protocol instead of all six")
-    parser.add_argument("--generated", type=int, metavar="N", help="N generated mutations of each, instead of its mutants")
-    parser.add_argument("--pick", type=int, default=random.randrange(10**6), help="the seed that samples them")
+    parser.add_argument("--generated", type=int, metavar="N", help="N generated mutations of each protocol")
+    parser.add_argument("--pick", type=int, default=random.randrange(10**6), help="the seed of that sample")
     options = parser.parse_args()
     os.environ["SEEDBED"] = str(options.program)
     mutate = load_mutate()
@@ -99,17 +102,22 @@ def main() -> None:
         with tempfile.TemporaryDirectory() as work:
             generated = generated_of(mutate, protocol, Path(work), options.pick)
             for failure in generated if options.generated else mutants_of(protocol):
-                scores.append(score(options.program, failure))
-                print("marked" if scores[-1].marked else "shown " if scores[-1].shown else "missed", failure.name, flush=True)
+                one = score(options.program, failure)
+                scores.append(one)
+                outcome = "marked" if one.marked else "shown " if one.shown else "missed"
+                print(outcome, failure.name, flush=True)
                 if len(scores) == options.generated:
                     break
         return scores
 
+    protocols = [options.only] if options.only else PROTOCOLS
+    if options.generated:
+        print(f"--pick {options.pick}")
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        scores = [one for each in pool.map(scores_of, [options.only] if options.only else PROTOCOLS) for one in each]
+        scores = [one for each in pool.map(scores_of, protocols) for one in each]
     shown, marked, lines = (sum(column) for column in zip(*scores, strict=True))
-    print(f"of {len(scores)} failures, {shown} show a faulty step and {marked} mark it, in {lines / len(scores):.1f} "
-          f"lines on average{f' (--pick {options.pick})' if options.generated else ''}")
+    print(f"of {len(scores)} failures, {shown} show a faulty step and {marked} mark it, "
+          f"in {lines / len(scores):.1f} lines on average")
 
 
 if __name__ == "__main__":

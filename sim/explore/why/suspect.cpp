@@ -33,18 +33,19 @@ std::vector<Violation> broken_rules(const Record& record, std::uint64_t last) {
   strict->expected_violations.clear();
   strict->on_violation = OnViolation::kContinue;
   Run run(strict), original(scenario);
-  while (original.world().events() < last && original.step()) continue;
-  while (run.world().events() < original.world().events() && run.step()) continue;
-  // Other checks can make the clients act differently, and then this is another run.
-  if (run.world().events() == original.world().events() &&
-      run.world().digest() != original.world().digest()) {
-    return {};
+  std::uint64_t shared = 0;  // Other checks can make a run differ, and only the common part counts.
+  for (bool goes_on = true; goes_on && shared < last;) {
+    goes_on = original.step();
+    goes_on &= run.step();
+    if (run.world().digest() != original.world().digest()) break;
+    shared = run.world().events();
   }
   std::vector<Violation> broken = run.violations();
   std::erase_if(broken, [&](const Violation& violation) {
     const std::span<const InvariantInfo> all = scenario->protocol->invariants;
     const auto info = std::ranges::find(all, violation.check, &InvariantInfo::name);
-    return info == all.end() || info->kind == InvariantKind::kLiveness || info->at_end ||
+    return violation.event > shared || info == all.end() ||
+           info->kind == InvariantKind::kLiveness || info->at_end ||
            (info->kind != InvariantKind::kRule && !is_selected(*scenario, info->name));
   });
   std::ranges::stable_sort(broken, {}, [&](const Violation& violation) {
