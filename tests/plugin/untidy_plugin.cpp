@@ -57,6 +57,10 @@ struct Aborts : Mutant<Aborts, Store> {
   }
 };
 
+struct Misaddresses : Mutant<Misaddresses, Store> {
+  void serve(Context& ctx) override { ctx.send(kNobody, kv::Request{}); }
+};
+
 struct Chatters : Mutant<Chatters, Store> {
   void begin(Context&) override {
     std::printf("chatter\n");
@@ -101,6 +105,7 @@ void use_groups(ProcessBase& process, std::span<const std::uint32_t> sizes) {
 SEEDBED_PLUGIN(define_protocol<Store>(
                    {.name = "untidy", .workload = "kv", .max_nodes = 1, .use_groups = use_groups})
                    .mutant<Aborts>("aborts", "aborts in its destructor", "crash")
+                   .mutant<Misaddresses>("misaddresses", "sends a message to no node", "assert")
                    .mutant<Chatters>("chatters", "prints on standard output", "assert")
                    .mutant<CountsBoots>("counts-boots", "has a static variable", "assert")
                    .mutant<Leaks>("leaks", "leaks memory", "assert")

@@ -15,6 +15,13 @@ export function lostMessage(timeline, { from, to, sent_at_s }) {
   return -1;
 }
 
+/** Omits a suspect that lies so long before the other steps that it would squeeze them against the edge. */
+function closeSteps({ why: { story }, suspect, violation }) {
+  const later = story.slice(story.indexOf(suspect) + 1);
+  const isAlone = suspect && later.length > 1 && story.length - later.length <= 2;
+  return isAlone && later[0].at_s - suspect.at_s > 2 * (violation.at_s - later[0].at_s) ? later : story;
+}
+
 /** Returns a flag for each handler and message, and the time of the first step; nothing if there are no steps. */
 export function relevant(run) {
   const { timeline, violation } = run;
@@ -32,7 +39,7 @@ export function relevant(run) {
     }
   };
   const steps = run.conflict?.steps ?? [];
-  const from = (steps.length > 1 ? steps : run.why.story)[0]?.at_s ?? violation.at_s;
+  const from = (steps.length > 1 ? steps : closeSteps(run))[0]?.at_s ?? violation.at_s;
   // A reply is shown with its request, and a new leader with the vote that elected it.
   const elections = run.periods.flatMap((periods, lane) =>
     periods

@@ -37,8 +37,9 @@ export function saveLinks(figure, name, rows) {
   );
 }
 
-/** Adds the links to a figure's heading, and returns the figure. */
+/** Adds the links beside a figure's title, and returns the figure. */
 export function savable(figure, name, rows) {
-  figure.querySelector("h2, figcaption").prepend(saveLinks(figure, name, rows));
+  const title = figure.querySelector("h2, figcaption");
+  title[title.matches("h2") ? "before" : "prepend"](saveLinks(figure, name, rows));
   return figure;
 }

@@ -80,7 +80,9 @@ bool Record::step() {
   if (effects_.size() == log_.handlers().size()) return goes_on;
 
   const NodeId node = log_.handlers().back().node;
-  Effects effects{.clock = world.clock(node).wall(world.now())};
+  // A message to a node that does not exist fails the run when it arrives.
+  const bool exists = node && node.value <= world.nodes();
+  Effects effects{.clock = exists ? world.clock(node).wall(world.now()) : world.now()};
   effects.component = log_.component;
   effects.notes = std::exchange(log_.notes, {});
   // Most events of a design only replicate its services, and the explanation shows none of those.

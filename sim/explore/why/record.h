@@ -70,7 +70,7 @@ class Record {
   const Scenario& scenario() const { return run_.scenario(); }
   std::shared_ptr<Scenario> scenario_to_replay() const;
   Time end() const { return end_; }
-  bool is_server(NodeId n) const { return n.value <= scenario().servers(); }
+  bool is_server(NodeId n) const { return n && n.value <= scenario().servers(); }
   std::string name(NodeId n) const;
 
  private:
