@@ -295,7 +295,7 @@ constinit const Protocol kProtocol = {
     .topics = kTopics,
     .draws_may_repeat = true,
     .promise = {.serves_through = faults::only_silence, .tolerance = tolerance},
-    .shown_first = "ballot, chosen, last",
+    .shown_first = "promised, ballot, chosen, last",
 };
 
 }  // namespace seedbed::paxos

@@ -319,6 +319,8 @@ std::string run_data(const RunPage& about, std::uint64_t most_events, std::size_
   data["lead"] = lead_json(about);
   data["servers"] =
       std::ranges::count_if(moments.nodes, [&](NodeId n) { return n.value <= scenario.servers(); });
+  data["has_window"] = about.from > Time{} || about.until != Time::never();
+  data["planned_stop_s"] = static_cast<double>(scenario.clients_stop().count()) / 1e9;
   data["clients_stop_s"] = static_cast<double>(about.run.scenario().clients_stop().count()) / 1e9;
   for (std::uint64_t most = most_events;; most /= 2) {
     const Recording recording = record(about.scenario, moments, most);

@@ -41,8 +41,8 @@ void ByzantineNodes::betray(World& w, NodeId id, Betrayal how) {
                  id.value);
   w.network_.expect_traitors();
   traitors_.push_back({id, std::move(how), w.service(w.node(id), {}).prototype});
-  for (ServiceId s; s.value < services; ++s.value) {
-    Service& own = w.service(w.node(id), s);
+  for (std::uint32_t s = 0; s < services; ++s) {
+    Service& own = w.service(w.node(id), {static_cast<std::uint8_t>(s)});
     const std::shared_ptr<const ProcessBase> usual = w.prototypes_[own.prototype];
     own.prototype = static_cast<std::uint32_t>(w.prototypes_.size());
     w.prototypes_.push_back(traitors_.back().how.rules ? traitors_.back().how.rules : usual);

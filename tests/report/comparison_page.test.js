@@ -110,7 +110,10 @@ test("a curve comes first, and can be saved as a picture of its own", async (t) 
   assert.match(await page.evaluate("document.querySelector('.answer figcaption').textContent"), /against with.fanout$/);
   const picture = await page.download(".answer .save a");
   assert.match(picture, /^<svg xmlns=.*against with.fanout.*<polyline [^>]*stroke: rgb.*pull<\/text>/s);
-  assert.match(await page.download(".answer .save a + a"), /^series,mark,run,x,y\r\n.*pull,median,,\d/s);
+  assert.match(
+    await page.download(".answer .save a + a"),
+    /^series,mark,run,x,y,x_as_shown,y_as_shown\r\n.*pull,median,,\d/s,
+  );
   const cell = await page.evaluate("document.querySelector('.worst').parentElement.textContent");
   assert.match(cell, /\S \S/, "copied as text, a median and its worst seed stay apart");
   assert.deepEqual(page.console, []);

@@ -61,7 +61,7 @@ test("tables define their metrics, and count what they leave out", async (t) => 
   const page = await openReport(t, "run scenarios/chord/partition.yaml");
   const tables = await page.text(".tables");
   assert.match(tables, /partitionn1 n2 n3 n4 n5 n6 n7 n8 n9 n10 /);
-  assert.match(tables, /had not ended when the run did also counts/);
+  assert.match(tables, /had not ended when the run did with their wait so far/);
   assert.match(tables, /still pass the check “recovery”/);
   const { outcomes } = JSON.parse(seedbed("run", "scenarios/chord/partition.yaml", "--json"));
   assert.match(tables, new RegExp(`the first 25 of ${outcomes.unavailable + outcomes.unknown}\\.`));
@@ -75,7 +75,7 @@ test("j passes a lost message, and the right arrow forgets an earlier selection"
   const { story } = runOf(command).why;
   assert.ok(story.some((line, i) => line.message?.lost && line.event === story[i - 1]?.event));
   const page = await openReport(t, command);
-  await page.press("k");
+  await page.clickOn(".story li:last-child button");
   const last = await selected(page);
   await page.clickOn(".story button");
   for (const _ of story) await page.press("j");
@@ -131,4 +131,19 @@ test("overlapping faults are asynchronous events of the Trace Event Format", () 
     faults.map(({ ph, id2, ts }) => `${ph} ${id2.local} ${ts / 1e6}`),
     ["b 0x1 1", "e 0x1 2", "b 0x2 1.5", "e 0x2 2.5"],
   );
+});
+
+test("j and k go on from a linked event", async (t) => {
+  const page = await openReport(t, election, { hash: "#event=52" });
+  await page.press("j");
+  assert.match(await selected(page), /event 54\./);
+  await page.press("k");
+  await page.press("k");
+  assert.match(await selected(page), /event 51\./);
+});
+
+test("a page for a window opens in it, and says what it has", async (t) => {
+  const page = await openReport(t, "run scenarios/raft/under-faults.yaml --from 2s --until 3s");
+  assert.match(await page.text(".clock"), /^2\.\d+ s/);
+  assert.match(await page.text(".legend"), /those that --from and --until select/);
 });

@@ -101,8 +101,8 @@ for (const [name, broken] of [
     const page = await browser.open(report(`scenarios/${name}.yaml`));
     await page.clickOn(".violation button");
     for (let i = 0; i < 25; ++i) {
-      await page.press("k");
       if (broken.test(await selected(page))) return;
+      await page.press("k");
     }
     assert.fail(await page.evaluate("document.querySelector('.story').innerText"));
   });

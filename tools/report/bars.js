@@ -40,8 +40,10 @@ export function layOut(bars, faults, widthOf, roomForPauses = 120) {
     stops.splice(stops.findLastIndex((other) => other.at_s <= at_s) + 1, 0, stop);
     return stop;
   };
-  const bands = faults
-    .filter((fault) => from !== null && fault.from <= until && fault.until >= from)
+  // A fault after the offending operation has not caused it.
+  const overlapping = faults.filter((fault) => from !== null && fault.from <= until && fault.until >= from);
+  const bands = overlapping
+    .filter((fault) => fault.from <= (blamed?.bar.end?.at_s ?? until))
     .slice(-maxFaultBars)
     .map((fault) => ({
       fault,
@@ -57,7 +59,14 @@ export function layOut(bars, faults, widthOf, roomForPauses = 120) {
     stop.x = Math.max(before ? before.x + gap : 2, stop.begin ? stop.begin.x + stop.room : 0);
   });
   const open = spans.filter(({ end }) => !end).map(({ bar, begin }) => begin.x + widthOf(bar));
-  return { spans, ordered, bands, stops, width: Math.max(stops.at(-1).x + 8, ...open) };
+  return {
+    spans,
+    ordered,
+    bands,
+    stops,
+    omitsFaults: bands.length < overlapping.length,
+    width: Math.max(stops.at(-1).x + 8, ...open),
+  };
 }
 
 /** Puts each item in the first row of its lane that is free, and returns the rows from top to bottom. */
@@ -218,6 +227,7 @@ export function operationBars({ bars, prefix }, faults, show) {
       prefix > 0 &&
         key("ordered", `longest valid prefix (${plural(prefix, "operation")}; dotted where some are omitted)`),
       element("span", {}, "Time is not to scale."),
+      whole.omitsFaults && element("span", {}, "Only the last faults before the failure are shown."),
     ),
   );
 }

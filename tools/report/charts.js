@@ -168,6 +168,11 @@ export function chart(parent, run, view, { label, note, about, times, series, he
   }
 }
 
+const extensionOf = ({ planned_stop_s: planned, clients_stop_s: actual, end }) =>
+  planned < Math.min(actual, end)
+    ? `It omits the operations after ${lasting(planned)}, which only tested the recovery.`
+    : "";
+
 export function operationsChart(parent, run, view, height) {
   const { slice_s, asked, answered, rejected, failed } = run.over_time;
   if (!asked.some((n) => n > 0)) return;
@@ -181,7 +186,13 @@ export function operationsChart(parent, run, view, height) {
   ];
   chart(parent, run, view, {
     label: "operations per second",
-    about: "A rejected operation got the result “no”. A failed one was not processed, or has an unknown outcome.",
+    about: [
+      rejected.some(Boolean) && "A rejected operation got the result “no”.",
+      failed.some(Boolean) && "A failed operation was not processed, or has an unknown outcome.",
+      extensionOf(run),
+    ]
+      .filter(Boolean)
+      .join(" "),
     times: aSecond(asked).map((_, i) => (2 * i + 1) * slice_s),
     show: compact,
     height,
@@ -197,7 +208,7 @@ export function latencyChart(parent, run, view, height) {
   const above = (s) => (s === null ? null : Math.max(s, 1e-9)); // The scale is logarithmic.
   chart(parent, run, view, {
     label: "latency of successful operations",
-    about: "The median and the 99th percentile of the operations that ended in each interval.",
+    about: `The median and the 99th percentile of the operations that ended in each interval. ${extensionOf(run)}`,
     times: p50_s.map((_, i) => i * slice_s),
     show: lasting,
     height,

@@ -18,7 +18,7 @@ const mostColumns = 4;
 const mostOfferedItems = 20;
 const mostKinds = 8;
 
-const nameOfChoice = (kind, name) => (kind === "item" ? `key ${roundDurations(name)}` : name);
+const nameOfChoice = (kind, name) => (kind === "item" ? `key ${name}` : name);
 
 export class ClusterView {
   /** Renders into `root`, which must be in the document. The explorer has the moment and the selection. */
@@ -186,6 +186,11 @@ export class ClusterView {
       this.choice.colour === "role" &&
         colours.some(({ kind, text }) => kind !== text) &&
         "The number is the epoch, which ranks the servers of one role, as a term does.",
+      this.item !== undefined &&
+        "A server has seen the key if a map of its state had it before, or a message brought it. That does not say whether it still stores the item.",
+      run.violation?.nodes.some((name) => cluster.numbers.has(name)) &&
+        moment.time >= run.violation.at_s - 1e-9 &&
+        "A red ring marks a server of the violation.",
       ring && `Clockwise by ${ring.path}.`,
       arrows.length > 0 && `An arrow leads to the first server in ${this.choice.arrows}.`,
       cuts.length > 0 && "A dashed arrow is a link that is cut.",
@@ -261,7 +266,7 @@ export class ClusterView {
       const own = entries.find(({ item }) => item === this.item);
       if (!text.startsWith("[") || entries.length === 0) return roundDurations(text);
       return own
-        ? `${own.value}${entries.length > 1 ? `, and ${entries.length - 1} more` : ""}`
+        ? `${own.value}${entries.length > 1 ? ` (and ${plural(entries.length - 1, "other key")})` : ""}`
         : plural(entries.length, "other key");
     };
     const cell = (value) => element("span", { title: value }, brief(String(value)));

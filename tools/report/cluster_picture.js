@@ -109,7 +109,8 @@ export class ClusterPicture {
 
   #drawFlight(messages, selected) {
     const { timeline } = this.run;
-    const taken = this.radius >= 13 ? this.points.map(({ x, y }) => ({ x, y: y + this.radius + 16 })) : []; // By labels.
+    const taken =
+      this.radius >= 13 ? this.points.flatMap(({ x, y }) => [0, this.radius + 16].map((dy) => ({ x, y: y + dy }))) : []; // By labels.
     const marks = messages.slice(0, mostInFlight).flatMap(({ message, progress, isDropped }) => {
       const [from, to] = [timeline.from[message], timeline.to[message]].map((lane) => this.pointOfLane[lane]);
       if (!from || !to) return [];

@@ -101,7 +101,8 @@ export class Explorer {
     if (run.violation) return;
     // A run without a violation opens in the middle of a fault or of its load, as far as that is recorded.
     const load = Math.min(run.clients_stop_s, run.end);
-    const { from = 0, until = load } = run.faults.find((fault) => fault.from > load / 20) ?? {};
+    const period = run.has_window ? this.timeline.stretches[0] : run.faults.find((fault) => fault.from > load / 20);
+    const { from = 0, until = load } = period ?? {};
     const stretch = this.timeline.stretches.findLast((s) => s.from <= (from + until) / 2);
     const isNear = stretch && stretch.until > from;
     this.view.seek({ time: Math.min((from + until) / 2, isNear ? stretch.until - run.usualDelay : until) });
@@ -187,25 +188,28 @@ export class Explorer {
     if (moves) this.#toDiagram();
   }
 
-  /** Steps to the next or previous line of the causal trace, starting from its last line. */
+  /** Steps to the next or previous line of the causal trace. */
   #tell(by) {
     const lines = this.run.why.story;
     if (lines.length === 0) return;
-    this.line = Math.min(Math.max((this.line ?? lines.length) + by, 0), lines.length - 1);
-    this.showEvent(lines[this.line]);
+    const { time, event } = this.view.moment;
+    const distance = (line) => (event === undefined ? line.at_s - time : line.event - event);
+    const beyond = by > 0 ? lines.find((line) => distance(line) > 0) : lines.findLast((line) => distance(line) < 0);
+    // Several lines can have one event, so the last one shown counts while the moment has not moved.
+    const line = this.told?.moment === this.view.moment ? lines[lines.indexOf(this.told.line) + by] : beyond;
+    this.showEvent(line ?? lines.at(by > 0 ? -1 : 0));
   }
 
   /** Shows a line of the causal trace. */
   showEvent(line) {
     const { event, at_s, node } = line;
-    const { story } = this.run.why;
-    this.line = story.includes(line) ? story.indexOf(line) : story.findIndex((other) => other.event === event);
     const handler = this.timeline.handlerAt(at_s, event, node ? [node] : []);
     const message = line.message?.lost ? lostMessage(this.timeline, line.message) : -1;
     if (handler >= 0 && this.timeline.covers(at_s, at_s)) this.focusOn(handler);
     else this.view.show(at_s - this.run.usualDelay * 10, at_s + this.run.usualDelay * 10);
     if (message >= 0) this.select({ message }, true);
     else if (this.timeline.event[handler] !== event) this.view.seek({ time: at_s, event });
+    this.told = this.run.why.story.includes(line) ? { line, moment: this.view.moment } : undefined;
     this.#toDiagram();
   }
 
@@ -356,7 +360,7 @@ function legend(run) {
       element(
         "p",
         {},
-        `This report has messages and states for ${count(known)} of ${plural(run.events, "event")}: those near violations, faults, and slow or failed operations. A line under the time axis marks them.`,
+        `This report has messages and states for ${count(known)} of ${plural(run.events, "event")} on its nodes: those ${run.has_window ? "that --from and --until select" : "near violations, faults, and slow or failed operations"}. A line under the time axis marks them.`,
       ),
     !run.repeats &&
       element(

@@ -116,13 +116,18 @@ function logGrid(run, logs, time, columns, focus, tints) {
   const row = (log) => {
     const role = roleAt(run, log.lane, time);
     const isDown = role?.name === "down";
+    const end = log.first + log.entries.length - 1;
     const isStale = role?.rank === 0 && roles.some((other) => other?.rank === 0 && other.term > role.term);
     return element(
       "tr",
       { class: isDown && "down" },
       element("th", { scope: "row", class: role?.rank === 0 && !isStale && "leads" }, run.nodes[log.lane]),
       columns.map((index) => cell(log, index)),
-      element("td", { class: "role" }, isStale ? "stale" : (isDown || role?.rank === 0) && role.name),
+      element(
+        "td",
+        { class: "role" },
+        isStale ? "stale" : isDown || role?.rank === 0 ? role.name : end < columns[0] && end > 0 && `ends at ${end}`,
+      ),
     );
   };
   const heading = (index) => element("th", { scope: "col", class: index === focus && "focus" }, index);

@@ -63,6 +63,7 @@ export class Plot {
   /** An axis: `show`, and `values` (with `log`) or `ticks` (with `range`). `pick` is called with a mark's seed. */
   constructor(caption, x, y, pick, { height = 210, left = 58 } = {}) {
     this.pick = pick;
+    this.shown = [x.show, y.show];
     this.bottom = height - 22;
     this.x = scaleOf(x, left, plotWidth - 26);
     this.y = scaleOf(y, this.bottom, 10);
@@ -112,8 +113,15 @@ export class Plot {
         .map((where) => where.querySelector(`.sample[data-style="${style}"]`))
         .find(Boolean)
         ?.parentElement.textContent.trim();
-    const rows = this.#data.map(({ style, kind, seed, x, y }) => [nameOf(style), kind, seed?.name, x, y]);
-    return [["series", "mark", "run", "x", "y"], ...rows];
+    const rows = this.#data.map(({ style, kind, seed, x, y }) => [
+      nameOf(style),
+      kind,
+      seed?.name,
+      x,
+      y,
+      ...[x, y].map((value, i) => (value == null ? "" : this.shown[i]?.(value))),
+    ]);
+    return [["series", "mark", "run", "x", "y", "x_as_shown", "y_as_shown"], ...rows];
   }
 
   #add(mark, seed) {

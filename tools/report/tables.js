@@ -65,7 +65,7 @@ function operations(run, show) {
 
 function quantiles({ quantiles: list }) {
   if (list.length === 0) return undefined;
-  const names = { 0: "fastest", 0.5: "median", 1: "slowest" };
+  const names = { 0: "shortest", 0.5: "median", 1: "longest" };
   const most = Math.log(list.at(-1)[1] / list[0][1]) || 1;
   return section(
     "Latency",
@@ -79,7 +79,7 @@ function quantiles({ quantiles: list }) {
       { class: "quantiles" },
     ),
     defined(
-      "The time until the response, for the successful operations that began after the first response and before the end of the scenario's duration. An operation that had not ended when the run did also counts, with its wait so far but at least the median. The bars use a logarithmic scale.",
+      "Of the operations that began after the first response and before the end of the scenario's duration, this counts two kinds: successful ones with the time until their response, and those that had not ended when the run did with their wait so far, but at least the median. The bars use a logarithmic scale.",
     ),
   );
 }
@@ -103,7 +103,7 @@ function incidents({ result }, show) {
       ]),
     ),
     defined(
-      "Outage: the longest time in which a client waited and no operation succeeded. Full throughput: the time from the start of the fault until three windows in a row had 90% of the expected successes; a run can end before that, and still pass the check “recovery”, which only asks for responses. An unavailable operation had no effect, and an unknown one may have had. A client is hit if it had either, or waited longer than the outage threshold.",
+      "Outage: the longest time in which a client waited and no operation succeeded. Full throughput: the time from the start of the fault until three windows in a row had 90% of the expected successes; the next fault or the end of the load can come first, and the run still pass the check “recovery”, which only asks for responses. A dash means that it cannot be measured: nothing had succeeded before the fault, or the next fault came within three windows. An unavailable operation had no effect, and an unknown one may have had. A client is hit if it had either, or waited longer than the outage threshold.",
     ),
   );
 }
