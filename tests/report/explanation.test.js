@@ -14,7 +14,7 @@ const runOf = (command) =>
 
 test("a retracted value is followed to where it returned", async (t) => {
   const page = await openReport(t, "run scenarios/gossip/mutants/forgets-deaths.yaml");
-  assert.match(await page.text(".violation .message"), /value 1 was retracted, but n1 still has it/);
+  assert.match(await page.text(".violation .message"), /value 1 was retracted, but server n1 still has it/);
   assert.match(await page.text(".story .suspect"), /n1.*Recent.*value=1 [^}]*dead=false}.*items 12 -> 13/);
   await page.clickOn(".story .suspect button");
   assert.match(await selected(page), /most likely went wrong/);

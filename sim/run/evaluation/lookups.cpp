@@ -79,7 +79,6 @@ std::string recorded_history(const Run& run) {
 /// A history numbers the servers from 1, so "server 3" would mislead where that one is named n2.
 static std::string with_server_names(std::string text, const NodeNames& names) {
   constexpr std::string_view kWord = "server ";
-  if (names.first == 1) return text;
   for (std::size_t at = text.find(kWord); at != text.npos; at = text.find(kWord, at + 1)) {
     const char* const digits = text.data() + at + kWord.size();
     NodeId server;
