@@ -1,5 +1,5 @@
 name: reads-ahead-aa861b88
-about: "Shrunk from reads-ahead, seed 6: n4 read the end record of transaction nobody@0s at position 1 of its group's journal, but another member read the prepared record of transaction n1@4.583s"
+about: "Shrunk from reads-ahead, seed 6: n4 read its own uncommitted marker at position 1 of the journal, where its group has a prepare record"
 protocol: commit_over_raft
 mutant: reads-ahead
 groups:
