@@ -15,7 +15,7 @@ export function lostMessage(timeline, { from, to, sent_at_s }) {
   return -1;
 }
 
-/** Omits a suspect that lies so long before the other steps that it would squeeze them against the edge. */
+/** Omits a much earlier suspect, which would squeeze the other steps against the edge. */
 function closeSteps({ why: { story }, suspect, violation }) {
   const later = story.slice(story.indexOf(suspect) + 1);
   const isAlone = suspect && later.length > 1 && story.length - later.length <= 2;
