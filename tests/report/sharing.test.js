@@ -68,6 +68,21 @@ test("the address restores the selection, the zoom and the colours", async (t) =
   );
 });
 
+test("the address of a sweep's page restores the failure and its selection", async (t) => {
+  const sweep =
+    "sweep scenarios/chord/mutants/never-notifies.yaml scenarios/two_phase_commit/mutants/commits-on-timeout.yaml --seeds 1..3";
+  const page = await openReport(t, sweep);
+  await page.evaluate(`[...document.querySelectorAll("button")].find((e) => e.textContent === "Show the run").click()`);
+  const selection = (where) =>
+    where.evaluate(`document.querySelectorAll(".failure")[1].querySelector("aside").innerText`);
+  const before = await selection(page);
+  await page.evaluate(`document.querySelectorAll(".failure")[1].querySelector(".story li button").click()`);
+  while (!(await page.evaluate("location.hash")).includes("failure=2")) await page.frame();
+  assert.notEqual(await selection(page), before);
+  const again = await openReport(t, sweep, { hash: await page.evaluate("location.hash") });
+  assert.equal(await selection(again), await selection(page));
+});
+
 test("the search finds event numbers, times and changed fields", async (t) => {
   const page = await openReport(t, election);
   const first = async (query) => {

@@ -2,10 +2,17 @@
 
 const settlingMs = 150; // Browsers limit how often a page may change its address.
 
-export function keepInAddress(explorer, clusterView) {
+const givenAddress = () => new URLSearchParams(location.hash.slice(1));
+
+/** Returns the number of the failure that the address of a sweep's page refers to. */
+export const addressedFailure = () => Number(givenAddress().get("failure") ?? 1);
+
+/** A sweep's page has a run for each `failure`, and its address describes the one that was used last. */
+export function keepInAddress(explorer, clusterView, failure) {
   const { view, timeline, diagram } = explorer;
   const restore = () => {
-    const given = new URLSearchParams(location.hash.slice(1));
+    if (failure && failure !== addressedFailure()) return;
+    const given = givenAddress();
     const number = (name) => Number.parseFloat(given.get(name));
     const handler = timeline.event.indexOf(number("event"));
     if (handler >= 0) explorer.focusOn(handler);
@@ -22,6 +29,7 @@ export function keepInAddress(explorer, clusterView) {
     const choices = Object.entries(clusterView?.choice ?? {});
     const rounded = (time) => Number(time.toFixed(9));
     const entries = [
+      failure && ["failure", failure],
       handler !== undefined && ["event", timeline.event[handler]],
       message !== undefined && ["message", message],
       (handler === undefined || view.moment.event === undefined) && ["time", rounded(view.moment.time)],

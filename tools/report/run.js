@@ -13,4 +13,4 @@ document.querySelector("#page").replaceChildren(
   root,
   tables(run, (moment) => explorer.showMoment(moment)),
 );
-const explorer = showRun(root, run, true);
+const explorer = showRun(root, run);

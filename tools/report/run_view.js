@@ -21,8 +21,8 @@ function decisiveTime(run) {
   return run.faults.findLast(({ from }) => from <= run.violation.at_s)?.from ?? run.violation.at_s;
 }
 
-/** Renders into `root`, which must be in the document, and returns the explorer. The page's only run `ownsAddress`. */
-export function showRun(root, run, ownsAddress = false) {
+/** Renders into `root`, which must be in the document, and returns the explorer. A sweep numbers its `failure`. */
+export function showRun(root, run, failure) {
   const output = run.output.lines.length > 0 ? new Output(run, decisiveTime(run)) : undefined;
   const showEvent = (event) => explorer.showEvent(event);
   const showMoment = (moment) => {
@@ -46,6 +46,6 @@ export function showRun(root, run, ownsAddress = false) {
   const explorer = new Explorer(diagram, run, root);
   timeSeries(charts, run, explorer.view, chartsLead);
   const clusterView = cluster ? new ClusterView(cluster, run, explorer) : undefined;
-  if (ownsAddress) keepInAddress(explorer, clusterView);
+  keepInAddress(explorer, clusterView, failure);
   return explorer;
 }

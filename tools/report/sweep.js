@@ -1,5 +1,6 @@
 // The HTML report for a sweep.
 
+import { addressedFailure } from "./address.js";
 import { command, element, section, table } from "./dom.js";
 import { readRun } from "./run_data.js";
 import { showRun } from "./run_view.js";
@@ -188,9 +189,19 @@ function failure(group, i) {
     more.drawn && drawn(more.drawn),
   );
   if (!more.run) return box;
-  const open = () => showRun(place, readRun(more.run));
-  if (i === 0) queueMicrotask(open);
-  else place.append(element("button", { type: "button", onclick: open }, "Show the run"));
+  const button = element(
+    "button",
+    { type: "button", onclick: () => showRun(place, readRun(more.run), i + 1) },
+    "Show the run",
+  );
+  place.append(button);
+  const openIfAddressed = () => {
+    if (addressedFailure() !== i + 1) return;
+    if (button.isConnected) button.click();
+    if (location.hash) box.scrollIntoView();
+  };
+  queueMicrotask(openIfAddressed);
+  addEventListener("hashchange", openIfAddressed);
   return box;
 }
 

@@ -63,7 +63,7 @@ void remove_routine_timers(const Record& record, const Focus& focus,
     const std::size_t h = record.handler_of(line.event);
     if (h == Record::kNone || line.is_suspect || line.message || !line.notes.empty()) return false;
     const Record::Handler& step = record.handlers()[h];
-    return line.reason == StoryLine::Reason::kLed && fired[short_name(step)] >= kOften &&
+    return line.reason >= StoryLine::Reason::kLed && fired[short_name(step)] >= kOften &&
            !causes.contains(h) && focus.operation_of(h) == nullptr && !focus.mentions(step.text) &&
            std::ranges::none_of(line.changes, matters);
   });
@@ -90,7 +90,6 @@ void mark_suspect(const Suspect& suspect, std::vector<StoryLine>& story) {
 
 void edit_story(const Record& record, const Focus& focus, const std::optional<Suspect>& suspect,
                 bool is_stuck, std::size_t most, std::vector<StoryLine>& story) {
-  // Without a known cause, a timer that does nothing may be the bug.
   const bool has_cause = suspect && suspect->is_cause;
   // What keeps repeating is a symptom if the cause is known, and routine beside fields that are
   // stuck.
@@ -98,7 +97,8 @@ void edit_story(const Record& record, const Focus& focus, const std::optional<Su
     return line.reason == StoryLine::Reason::kRepeats && (has_cause || (is_stuck && line.message));
   });
   if (suspect) mark_suspect(*suspect, story);
-  if (has_cause) remove_routine_timers(record, focus, story);
+  // Without a known cause or a stuck field, a timer that does nothing may be the bug.
+  if (has_cause || is_stuck) remove_routine_timers(record, focus, story);
   while (story.size() > most) story.erase(std::ranges::min_element(story, {}, &StoryLine::weight));
   for (StoryLine& line : story) {
     if (std::string excerpt = excerpt_of(line.content, focus); excerpt != line.content)
