@@ -122,6 +122,9 @@ std::string record_of(const RunDetails& details) {
   if (details.tiny_seed) record += fmt::format("tiny_seed {}\n", *details.tiny_seed);
   if (!details.after.empty()) record += fmt::format("after {}\n", details.after);
   if (details.is_overload) record += "overload\n";
+  if (details.longest_hold > Duration{})
+    record += fmt::format("longest_hold {}\n", details.longest_hold.count());
+  for (const std::string& line : details.lines) record += "line " + one_line(line) + '\n';
   for (const auto entry : details.applied_entries) record += fmt::format("applied {}\n", entry);
   for (const auto entry : details.idle_entries) record += fmt::format("idle {}\n", entry);
   for (const ServerTally& s : details.servers) {
@@ -164,6 +167,9 @@ RunDetails parse_details(std::string_view record) {
     details.is_message_storm |= key == "message_storm";
     details.lacks_a_draw |= key == "lacks_a_draw";
     details.is_overload |= key == "overload";
+    if (std::int64_t length = 0; key == "longest_hold" && in >> length)
+      details.longest_hold = Duration(length);
+    if (key == "line") std::getline(in.ignore(), details.lines.emplace_back());
     if (key == "after") in >> details.after;
     if (key == "tiny_worlds") in >> details.tiny_worlds;
     if (key == "tiny_seed" && in >> entry) details.tiny_seed = entry;

@@ -62,7 +62,9 @@ struct RunDetails {
   /// If one of them has failed, this is its seed, and the rest of the row describes its run.
   std::optional<std::uint64_t> tiny_seed;
   std::string after;  // The value of --after that repeats a failure which needs earlier runs.
-  bool is_overload = false;  // A failure ends at a lower load.
+  bool is_overload = false;        // A failure ends at a lower load.
+  std::vector<std::string> lines;  // The distinct ones that a test has printed, without numbers.
+  Duration longest_hold;           // That of a test's threads.
 
   bool operator==(const RunDetails&) const = default;
 };

@@ -19,6 +19,7 @@
 namespace seedbed {
 
 class SwarmDraws;
+struct RunDetails;
 struct SwarmExperiments;
 struct SwarmShape;
 struct Why;
@@ -96,6 +97,9 @@ class RuntimeSearch {
   }
 
   // --- Explanation
+
+  /// Adds what tells apart the failures with one fingerprint.
+  virtual void add_details(const Run&, RunDetails&) const {}
 
   /// What an entry of `chaos` has chosen while it ran, and one of its keys can restrict.
   struct Choices {

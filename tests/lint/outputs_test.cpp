@@ -73,7 +73,7 @@ TEST(OutputsLint, CommandsWriteFilesOnlyThroughOutputs) {
       // These two write only to Seedbed's own cache.
       {"sim/host/pilot_process.cpp", {{"create_directories", 1}, {"ofstream", 1}, {"remove", 1}}},
       {"tools/cli/commands/test.cpp",
-       {{"copy_file", 1}, {"create_directories", 1}, {"remove_all", 1}}},
+       {{"copy_file", 1}, {"create_directories", 1}, {"remove", 1}, {"remove_all", 1}}},
       {"sim/public/tries.cpp", {{"write_file", 2}}},
       {"tools/cli/commands/bench.cpp", {{"open_store", 1}}},
       {"tools/cli/commands/bundle.cpp", {{"remove", 1}}},  // The core files of its own replay.

@@ -177,6 +177,8 @@ function failure(group, i) {
       ),
     ),
     element("p", { class: "message" }, more.run ? readMessage(more.run, group) : cheapest.message),
+    group.lines.length > 0 &&
+      element("pre", { class: "lines" }, `Lines that set this failure apart:\n${group.lines.join("\n")}`),
     element(
       "p",
       { class: "dim" },

@@ -4,16 +4,10 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/base/hash.h"
+#include "sim/explore/results/failure_causes.h"
+
 namespace seedbed {
-
-namespace {
-
-/// A run without an end has counted nothing: it is no cheap one.
-auto cost_of(const RunRow& row) {
-  return std::tuple(row.events == 0, row.events, row.job.scenario, row.job.seed);
-}
-
-}  // namespace
 
 Tally& Tally::operator+=(const Tally& other) {
   runs += other.runs;
@@ -117,6 +111,11 @@ void SweepSummary::add(const RunRow& row) {
   tally.timeout += row.ending == Ending::kTimeout;
   tally.memory += row.ending == Ending::kMemory;
   add_details(row);
+  if (row.ending == Ending::kPass) {
+    for (const std::string& line : row.details.lines) {
+      if (usual_lines_.insert(line).second) groups_.reset();
+    }
+  }
   if (!is_failure(row.ending)) return;
   ++tally.fail;
   tally.expected += is_expected(row);
@@ -133,25 +132,21 @@ void SweepSummary::add(const RunRow& row) {
   }
 }
 
-/// A group prefers the runs in which its check failed first, because `shrink` follows that check.
 void SweepSummary::add_to_group(const RunRow& row, bool is_later) {
-  FailureGroup& group = groups_[row.fingerprint.value_or(0)];
-  if (++group.count == 1 ||
-      std::pair(is_later, cost_of(row)) < std::pair(group.is_later, cost_of(group.cheapest))) {
-    group.cheapest = row;
-  }
-  group.is_later &= is_later;
   const StoredJournal& journal = scenarios_[row.job.scenario].journal;
   const std::uint64_t fingerprint = row.fingerprint.value_or(0);
-  group.is_known &= journal.known.contains(fingerprint);
-  group.is_accepted = row.ending == Ending::kFail && journal.accepted.contains(fingerprint);
-  group.unexpected += !is_expected(row) && !group.is_accepted;
-  FailureGroup::Part& part = group.parts[row.job.scenario];
-  if (++part.count == 1 ||
-      std::pair(is_later, row.job) < std::pair(part.is_later, part.first.job)) {
-    part.first = row;
-  }
-  part.is_later &= is_later;
+  const bool is_accepted = row.ending == Ending::kFail && journal.accepted.contains(fingerprint);
+  std::uint64_t lines = 0;
+  for (const std::string& line : row.details.lines) lines = hash_of(lines, hash_text(line));
+  absorb(variants_[fingerprint][lines], {.parts = {{row.job.scenario, {1, row, is_later}}},
+                                         .cheapest = row,
+                                         .count = 1,
+                                         .unexpected = !is_expected(row) && !is_accepted,
+                                         .is_later = is_later,
+                                         .is_known = journal.known.contains(fingerprint),
+                                         .is_accepted = is_accepted,
+                                         .lines = {}});
+  groups_.reset();
 }
 
 std::vector<external::Gap> SweepSummary::gaps(std::uint32_t scenario) const {
@@ -181,11 +176,16 @@ std::vector<CheckCoverage> SweepSummary::checks() const {
 }
 
 std::vector<const FailureGroup*> SweepSummary::groups() const {
+  if (!groups_) {
+    groups_.emplace();
+    for (const auto& [fingerprint, variants] : variants_)
+      groups_->append_range(groups_by_cause(variants, usual_lines_));
+  }
   std::vector<const FailureGroup*> groups;
-  for (const auto& [fingerprint, group] : groups_) groups.push_back(&group);
-  std::stable_sort(groups.begin(), groups.end(), [](const auto* a, const auto* b) {
-    return std::tuple(a->unexpected == 0, a->is_known, a->is_later, b->count) <
-           std::tuple(b->unexpected == 0, b->is_known, b->is_later, a->count);
+  for (const FailureGroup& group : *groups_) groups.push_back(&group);
+  std::ranges::stable_sort(groups, {}, [](const FailureGroup* group) {
+    return std::tuple(group->unexpected == 0, group->is_known, group->is_later,
+                      group->cheapest.details.longest_hold, ~group->count);
   });
   return groups;
 }

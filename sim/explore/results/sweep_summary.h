@@ -64,6 +64,8 @@ struct FailureGroup {
   bool is_later = true;  // As in Part.
   bool is_known = true;  // An earlier sweep of each of its scenarios has had it.
   bool is_accepted = false;
+  /// If other groups have its fingerprint, these lines of its output set it apart.
+  std::vector<std::string> lines;
 
   const RunRow& first() const { return parts.begin()->second.first; }
 };
@@ -154,7 +156,10 @@ class SweepSummary {
   std::vector<SweepCoverage> coverage_;  // by scenario
   std::vector<Details> details_;         // by scenario
   std::vector<Straggler> stragglers_;
-  std::map<std::uint64_t, FailureGroup> groups_;  // by fingerprint
+  /// By fingerprint, and by a hash of RunDetails::lines.
+  std::map<std::uint64_t, std::map<std::uint64_t, FailureGroup>> variants_;
+  std::set<std::string> usual_lines_;                        // Those of the runs that have passed.
+  mutable std::optional<std::vector<FailureGroup>> groups_;  // A new row resets them.
   bool open_ = false;
 };
 

@@ -13,6 +13,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/delta_debugging.h"
 #include "sim/explore/runtime_search.h"
+#include "sim/explore/shrinking/bisection.h"
 #include "sim/explore/shrinking/concrete.h"
 #include "sim/explore/shrinking/shrink.h"
 #include "sim/run/result.h"
@@ -47,7 +48,7 @@ class ProgramShrinker {
 
   Reproduction run(std::size_t runs_with_other_seeds, bool can_list) {
     one_episode();
-    fewer_choices();
+    while (fewer_choices()) continue;
     no_final_phase();
     shorter_run();
     lower_rate();
@@ -133,7 +134,10 @@ class ProgramShrinker {
     adopt(candidates);
   }
 
-  void fewer_choices() {
+  /// Returns whether another round may remove more, since simpler items make others needless.
+  bool fewer_choices() {
+    constexpr std::size_t kFew = 2;
+    bool has_more = false;
     for (const auto& choices : detail::runtime_search(*scenario_).choices_of(scenario_)) {
       using Words = std::vector<std::string>;
       const FirstFailing<Words> first = [&](std::size_t count, const auto& items) {
@@ -148,8 +152,11 @@ class ProgramShrinker {
       };
       if (first(choices.guesses.size(), [&](std::size_t i) { return Words{choices.guesses[i]}; }))
         continue;
-      if (!first(1, [&](std::size_t) { return choices.items; })) continue;
-      Words items = fewest(choices.items, first);
+      const auto fails = [&](const Words& items) {
+        return first(1, [&](std::size_t) { return items; }).has_value();
+      };
+      if (!fails(choices.items)) continue;
+      Words items = fewest(shrinking::narrowest<std::string>(choices.items, fails), first);
       for (std::size_t at = 0; at < items.size(); ++at) {
         if (!choices.simpler_items.contains(items[at])) continue;
         const Words& simpler = choices.simpler_items.at(items[at]);
@@ -157,9 +164,13 @@ class ProgramShrinker {
           Words changed = items;
           return changed[at] = simpler[i], changed;
         };
-        if (const auto found = first(simpler.size(), replaced)) items = replaced(*found);
+        const std::size_t found = shrinking::least_failing(
+            0, simpler.size(), [&](std::size_t i) { return fails(replaced(i)); });
+        if (found < simpler.size()) items = replaced(found);
       }
+      has_more |= items.size() > kFew && items.size() < choices.items.size();
     }
+    return has_more;
   }
 
   /// Bisects the duration. Everything before the new end happens as it did, so the seed is kept.

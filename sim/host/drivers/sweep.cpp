@@ -230,6 +230,7 @@ class Loaded {
     row.details.dealt = experiments;
     if (watch) row.details.outcomes = watch->records(result);
     add_later_failures(row.details, *scenario, result);
+    detail::runtime_search(*scenario).add_details(run, row.details);
     row.settings = join_lines(draw.settings);
     row.details.lacks_a_draw = !draw.rejected.empty();
     if (handlers) row.exercised = exercised_by(*scenario, result, *handlers);

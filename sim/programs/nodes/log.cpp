@@ -6,6 +6,7 @@
 
 #include "sim/base/ascii.h"
 #include "sim/base/text_encoding.h"
+#include "sim/programs/os/point_template.h"
 
 namespace seedbed::nodes {
 
@@ -32,6 +33,16 @@ std::string printable(std::string_view text, std::size_t most) {
     text.remove_prefix(std::max<std::size_t>(size, 1));
   }
   return out;
+}
+
+std::string shape_of_line(std::string_view line) {
+  constexpr std::string_view kTemporary = "/tmp/";
+  std::string text = without_colours(std::string(line));
+  for (std::size_t at = 0; (at = text.find(kTemporary, at)) != text.npos;) {
+    at += kTemporary.size();
+    text.replace(at, text.find_first_of(" \t", at) - at, "0");
+  }
+  return os::point_template(text);
 }
 
 bool reports_problem(std::string text) {

@@ -14,6 +14,9 @@ namespace seedbed::nodes {
 /// Returns about `most` bytes from the start of a program's text, as valid UTF-8.
 std::string printable(std::string_view text, std::size_t most = 300);
 
+/// Returns the line without colours and punctuation, and with `*` for numbers and temporary files.
+std::string shape_of_line(std::string_view line);
+
 /// Whether the line has a word such as "error" or "panic".
 bool reports_problem(std::string text);
 

@@ -43,6 +43,8 @@ std::string_view validate(std::span<const Value> values, std::uint32_t nodes) {
   const Parameters parameters = parameters_of(values);
   if (parameters.test && nodes != 1) return "`test` needs `nodes: 1`";
   if (parameters.symptoms && !parameters.test) return "`symptoms` needs `test: true`";
+  if (!parameters.inherits.entries().empty() && !parameters.test)
+    return "`inherits` needs `test: true`";
   for (const auto& [name, text] : parameters.roles.entries()) {
     if (find_role(name) == nullptr) {
       return "expected the keys of `roles` to be leader, follower, candidate, primary or replica";

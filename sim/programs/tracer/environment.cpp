@@ -14,6 +14,16 @@ std::vector<std::string> environment_with(const std::string& path, const std::st
       "HOME=" + home,
       "LANG=C.UTF-8",
       "TZ=UTC",
+  };
+  variables.append_range(runtime_variables());
+  variables.insert(variables.end(), inherited_variables().begin(), inherited_variables().end());
+  return variables;
+}
+
+}  // namespace
+
+std::vector<std::string> runtime_variables() {
+  return {
       "PYTHONDONTWRITEBYTECODE=1",
       // Avoids a file named after the pid, and the optimising compiler, which no run repays.
       "JAVA_TOOL_OPTIONS=-XX:-UsePerfData -XX:TieredStopAtLevel=1",
@@ -21,11 +31,7 @@ std::vector<std::string> environment_with(const std::string& path, const std::st
       "ERL_AFLAGS=+IOs false +sbwt none +sbwtdcpu none +sbwtdio none",
       "OPENSSL_ia32cap=~0x4000000000000000:~0x40000",  // Disables rdrand and rdseed.
   };
-  variables.insert(variables.end(), inherited_variables().begin(), inherited_variables().end());
-  return variables;
 }
-
-}  // namespace
 
 const std::vector<std::string>& inherited_variables() {
   static const std::vector<std::string> all = [] {

@@ -7,6 +7,8 @@
 
 namespace seedbed::tracer {
 
+/// The variables that make language runtimes deterministic or cheap.
+std::vector<std::string> runtime_variables();
 /// Returns NAME=value entries for all programs on a machine. PATH and HOME have the constant values
 /// of machine/host_paths.h.
 std::vector<std::string> node_environment();

@@ -27,19 +27,21 @@ std::uint64_t hash_fields(const auto&... values) {
 
 /// The bindings stop compiling when a field is added.
 inline std::uint64_t input_hash(const SwitchOptions& options) {
-  const auto& [hold, names, lengths, odds, is_everywhere, includes_jobs, is_steady, at_inversion] =
-      options;
+  const auto& [hold, names, lengths, odds, is_everywhere, includes_jobs, is_steady, at_inversion,
+               steps, calls] = options;
   return hash_fields(hold, names, lengths, odds, is_everywhere, includes_jobs, is_steady,
-                     at_inversion);
+                     at_inversion, steps, calls.of_boot, calls.all);
 }
 /// The path of a log does not affect a program.
 inline std::uint64_t input_hash(const ProgramOptions& options) {
   const auto& [command, environment, directory, log, seed, first_id, processors, shuffle, memory,
                threads, cpu_limit, go_sleep, go_io, output_to_log, logs_syscalls, pauses_after_line,
-               pauses_at_points, machine, on_sync, holds] = options;
+               pauses_at_points, machine, on_sync, holds, charges_computing, keeps_output] =
+      options;
   return hash_fields(command, environment, directory, seed, first_id, processors, shuffle, memory,
                      threads, cpu_limit, go_sleep, go_io, output_to_log, logs_syscalls,
-                     pauses_after_line, pauses_at_points, input_hash(holds));
+                     pauses_after_line, pauses_at_points, input_hash(holds), charges_computing,
+                     keeps_output);
 }
 inline std::uint64_t input_hash(const JobOptions& options) {
   const auto& [number, command, environment, directory, log, seed, parent] = options;

@@ -41,6 +41,13 @@ std::vector<std::string> take_whole_lines(std::string& text) {
   return lines;
 }
 
+void transcribe(RealNode::Written written, std::vector<RealNode::Written>& transcript) {
+  if (written.bytes.empty()) return;
+  if (transcript.empty() || transcript.back().is_error != written.is_error)
+    transcript.push_back(std::move(written));
+  else transcript.back().bytes += written.bytes;
+}
+
 }  // namespace
 
 RealNode::RealNode(MachineOptions options)
@@ -142,15 +149,24 @@ void RealNode::apply(TurnResult result) {
     (job.number == kDebuggerJob ? state_.debugger_job : state_.jobs).push_back(std::move(job));
   }
   state_.error_output += result.error_output;
-  if (!state_.alive && !state_.error_output.empty()) state_.error_output += '\n';
-  for (std::string& line : take_whole_lines(state_.error_output)) {
+  if (last_program_ != nullptr && last_program_->keeps_output) {
+    transcribe({false, std::move(result.output)}, state_.transcript);
+    transcribe({true, std::move(result.error_output)}, state_.transcript);
+    log_lines(state_.output);
+  }
+  log_lines(state_.error_output);
+  state_.syncs.insert(state_.syncs.end(), result.syncs.begin(), result.syncs.end());
+  for (ip::Packet& packet : result.packets) state_.packets.push_back(std::move(packet));
+}
+
+void RealNode::log_lines(std::string& text) {
+  if (!state_.alive && !text.empty()) text += '\n';
+  for (std::string& line : take_whole_lines(text)) {
     if (is_from_us(line)) continue;
     if (state_.log_tail.size() == kTailLines) state_.log_tail.pop_front();
     state_.log_tail.push_back(line);
     state_.log.push_back(std::move(line));
   }
-  state_.syncs.insert(state_.syncs.end(), result.syncs.begin(), result.syncs.end());
-  for (ip::Packet& packet : result.packets) state_.packets.push_back(std::move(packet));
 }
 
 // --- the program

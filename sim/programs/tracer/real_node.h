@@ -42,6 +42,11 @@ class RealNode {
     bool disk_full = false;
   };
   using Sync = BegunSync;
+  /// Consecutive bytes of one output stream.
+  struct Written {
+    bool is_error = false;
+    std::string bytes;
+  };
 
   explicit RealNode(MachineOptions options);
   RealNode(const RealNode& other);
@@ -90,6 +95,8 @@ class RealNode {
   /// Returns the lines that ProgramOptions::logs_syscalls has produced since the last call, also
   /// after `start` or `run` has thrown.
   std::vector<std::string> take_syscalls();
+  /// With ProgramOptions::keeps_output, this is all that the programs have written.
+  const std::vector<Written>& transcript() const { return state_.transcript; }
   /// The last 32 lines of standard error since the program started.
   const std::deque<std::string>& log_tail() const { return state_.log_tail; }
   /// See RunningProgram.
@@ -168,6 +175,7 @@ class RealNode {
     std::string output, error_output;  // What is not yet part of a line that was taken.
     std::vector<std::string> log;
     std::deque<std::string> log_tail;
+    std::vector<Written> transcript;
     std::vector<ip::Packet> packets;
     std::vector<Sync> syncs;
     std::string nondeterminism, refused;
@@ -183,6 +191,7 @@ class RealNode {
   void perform(Action action, std::size_t bytes = 0);
   void take_turn(Action action);
   void apply(TurnResult result);
+  void log_lines(std::string& text);
 
   MachineOptions options_;
   std::vector<Action> record_;

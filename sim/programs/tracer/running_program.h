@@ -63,6 +63,10 @@ struct ProgramOptions {
   /// Called when a thread begins a sync. It blocks until `synced` is called.
   std::function<void(const SyncScope& scope, int sync)> on_sync = {};
   SwitchOptions holds = {};  // They apply from its start.
+  /// Whether reading the wall clock and mapping much memory take a time that a program can measure.
+  bool charges_computing = false;
+  /// Whether its RealNode logs both output streams, and keeps their bytes.
+  bool keeps_output = false;
 };
 
 /// A further command that runs beside the program on its machine, such as a health check.
@@ -101,6 +105,8 @@ struct Incidents {
   std::optional<Usage> usage;                // It is set only after RealNode::count_usage.
   bool has_threads = false;  // A process whose locks can be stops has started a thread.
   std::vector<ThreadSwitch> switches;
+  std::vector<CallDuringHold> calls_during_holds;
+  CallCounts calls;  // Those since the present holds began.
   std::optional<Deadlock> deadlock;
   NetworkFailures unreached;
   /// Once computing has taken it ahead of the simulation, the time that it has been charged in all.

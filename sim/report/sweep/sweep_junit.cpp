@@ -1,6 +1,7 @@
 // A sweep as JUnit's XML, for the pages of GitLab and Jenkins.
 #include <fmt/format.h>
 
+#include "sim/explore/results/failure_causes.h"
 #include "sim/report/gap_report.h"
 #include "sim/report/sweep/sweep_report.h"
 
@@ -61,9 +62,10 @@ void add_failures(const SweepReport& report, std::uint32_t scenario, Suite& suit
     const std::string more =
         fmt::format("\nfailing seeds: {} (first: {})\n{}\n", part->second.count, row.job.seed,
                     shareable_command(report, command_of(report, row)));
-    add_case(suite, summary.scenarios()[scenario].name,
-             fmt::format("{} {:016x}", row.check, row.fingerprint.value_or(0)),
-             outcome(judged ? "failure" : "error", row.check, row.message, more));
+    add_case(
+        suite, summary.scenarios()[scenario].name,
+        fmt::format("{} {:016x}{}", row.check, row.fingerprint.value_or(0), lines_remark(*group)),
+        outcome(judged ? "failure" : "error", row.check, row.message, more));
   }
 }
 

@@ -6,6 +6,7 @@
 #include <cctype>
 #include <fstream>
 
+#include "sim/explore/results/failure_causes.h"
 #include "sim/host/format.h"
 #include "sim/report/gap_report.h"
 #include "sim/report/sweep/experiment_report.h"
@@ -153,7 +154,8 @@ std::string page(const SweepReport& report, std::size_t most) {
   for (const FailureGroup* group : summary.groups()) {
     const RunRow& first = group->first();
     groups.push_back(
-        fmt::format("| {}{} | `{:016x}` | {} | {} | {} | {} |\n", markdown_cell(first.check),
+        fmt::format("| {}{} | `{:016x}` | {} | {} | {} | {} |\n",
+                    markdown_cell(first.check + lines_remark(*group)),
                     status_of(*group).empty() ? "" : fmt::format(" ({})", status_of(*group)),
                     first.fingerprint.value_or(0), grouped(group->count), first.job.seed,
                     group->cheapest.job.seed, markdown_cell(group->cheapest.message)));

@@ -394,6 +394,7 @@ std::string sweep_json(const SweepReport& report) {
                                 {"fingerprint", hex(first.fingerprint.value_or(0))},
                                 {"message", first.message},
                                 {"count", group->count},
+                                {"lines", group->lines},
                                 {"verdict", name_of(first.ending)},
                                 {"expected", group->unexpected == 0},
                                 {"known", group->is_known},

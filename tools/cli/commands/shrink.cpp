@@ -140,7 +140,12 @@ void report(const ShrinkOptions& options, const Output& out, const Shrinking& s,
   }
   if (!out) fmt::print(result_stream(), "{}", document);
   print_diagnostic("{}: {}\n", s.failure.check, s.failure.message);
-  if (s.failure.check == servers::kTestCheck && s.shrunk.failure.message != s.failure.message) {
+  const auto without_digits = [](std::string text) {
+    std::erase_if(text, [](char c) { return c >= '0' && c <= '9'; });
+    return text;
+  };
+  if (s.failure.check == servers::kTestCheck &&
+      without_digits(s.shrunk.failure.message) != without_digits(s.failure.message)) {
     print_diagnostic("after shrinking, {}\n", s.shrunk.failure.message);
     print_wrapped(stderr,
                   "note: if that is another failure, shrink with --set 'with.symptoms=\"TEXT\"', "
@@ -176,13 +181,14 @@ static int shrink(const ShrinkOptions& options) {
     s.start = reproduction_of(requiring_strikes(options.scenario));
     s.failure = outcome_of(scenario_of(s.start), pool);
   }
+  Console console;
   if (!s.failure.fingerprint) {
+    note_warnings(*origin, console);
     print_diagnostic("{}: seed {} does not fail, so there is nothing to shrink\n",
                      options.scenario.file, s.start.seed);
     return kBadInput;
   }
   heed_interrupts();
-  Console console;
   s.shrunk =
       shrink_failure(s.start, s.failure, pool, budget_of(options), &console,
                      fix_of(options.passes_with, options.passes_with_plugin, *origin, s.start));

@@ -29,7 +29,7 @@ ResultFiles open_results(Outputs& outputs, const ResultOptions& options) {
 }
 
 int write_results(const ResultOptions& options, const ResultFiles& files, const SweepReport& report,
-                  ResultStore& store, std::string (*screen)(const SweepReport&)) {
+                  ResultStore& store, const SweepScreen& screen) {
   const PostponedSigpipe postponed;
   std::exception_ptr unwritten;
   const auto save = [&](const Output& file, const std::string& text,
@@ -46,7 +46,7 @@ int write_results(const ResultOptions& options, const ResultFiles& files, const 
   if (const Output& step = files.step_summary) {
     save(step, markdown_to_add(step.is_file() ? step.path() : "", report), std::ios::app);
   }
-  const auto as_text = options.verbose ? sweep_text : screen != nullptr ? screen : sweep_screen;
+  const SweepScreen as_text = screen ? screen : options.verbose ? sweep_text : sweep_screen;
   fmt::print(result_stream(), "{}", options.json ? sweep_json(report) + '\n' : as_text(report));
   // The HTML report comes last, because it replays some seeds.
   std::fflush(result_stream());
@@ -57,7 +57,7 @@ int write_results(const ResultOptions& options, const ResultFiles& files, const 
 }
 
 int sweep_and_report(const SweepOptions& options, const ResultOptions& results,
-                     std::string (*screen)(const SweepReport&)) {
+                     const SweepScreen& screen) {
   Console console;
   ResultFiles files;
   auto [store, summary, completed] = run_sweep(options, console, [&](const SweepHeader& header) {

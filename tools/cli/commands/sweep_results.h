@@ -1,10 +1,15 @@
 // The last step of `sweep` and `merge`: writes all requested outputs and computes the exit code.
 #pragma once
 
+#include <functional>
+#include <string>
+
 #include "sim/report/sweep/sweep_report.h"
 #include "tools/cli/common/command.h"
 
 namespace seedbed::cli {
+
+using SweepScreen = std::function<std::string(const SweepReport&)>;
 
 struct ResultFiles {
   Output junit;
@@ -16,12 +21,12 @@ struct ResultFiles {
 ResultFiles open_results(Outputs& outputs, const ResultOptions& options);
 
 /// Prints the result and writes the files. If one cannot be written, it still writes the others
-/// before throwing, because they may hold hours of work. `screen` replaces the usual short text.
+/// before throwing, because they may hold hours of work. `screen` replaces the usual text.
 int write_results(const ResultOptions& options, const ResultFiles& files, const SweepReport& report,
-                  ResultStore& store, std::string (*screen)(const SweepReport&) = nullptr);
+                  ResultStore& store, const SweepScreen& screen = {});
 
 /// Runs a sweep, and calls write_results.
 int sweep_and_report(const SweepOptions& options, const ResultOptions& results,
-                     std::string (*screen)(const SweepReport&) = nullptr);
+                     const SweepScreen& screen = {});
 
 }  // namespace seedbed::cli

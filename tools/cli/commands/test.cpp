@@ -1,28 +1,19 @@
 // seedbed test -- COMMAND: sweeps a scenario whose only program is an existing test.
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
-#include <nlohmann/json.hpp>
 #include <sstream>
 
 #include "sim/base/hash.h"
-#include "sim/base/known_secrets.h"
+#include "sim/base/list_text.h"
 #include "sim/base/os/cache_folder.h"
 #include "sim/base/os/scratch.h"
-#include "sim/host/format.h"
-#include "sim/host/process.h"
-#include "sim/programs/servers/spec/reference_text.h"
-#include "sim/report/gap_report.h"
-#include "sim/scenario/yaml/yaml_line.h"
-#include "tools/cli/commands/sweep_replays.h"
 #include "tools/cli/commands/sweep_results.h"
+#include "tools/cli/commands/test_scenario.h"
+#include "tools/cli/commands/test_screen.h"
 #include "tools/cli/common/strict_values.h"
-#include "tools/cli/text/screen.h"
-#include "tools/cli/text/streams.h"
-#include "tools/cli/text/summaries/sweep_screen.h"
-#include "tools/cli/text/summaries/sweep_text.h"
 
 namespace seedbed::cli {
 
@@ -60,111 +51,45 @@ fs::path path_of_copy(const std::string& program) {
          fs::path(program).filename();
 }
 
-/// A scenario would take the words of a list for files. So the shell gets them, in quotes.
-std::string script_of(const std::vector<std::string>& command) {
-  std::string script = "exec";
-  for (const std::string& word : command) script += " " + host::single_quoted(word);
-  return script;
+/// A runner asks for such a list before the tests, and may allow only a few seconds for it.
+bool lists_tests(const std::string& word) {
+  return list_contains("--gtest_list_tests, -test.list, --list, --list-tests, --collect-only",
+                       word.substr(0, word.find('=')));
 }
 
-std::string text_of_test(const std::vector<std::string>& command,
-                         const std::vector<std::string>& variables) {
-  std::map<std::string, std::string> values = {{"TMPDIR", "/var/tmp"}};  // It is on the disk.
-  for (const std::string& variable : variables) {
-    const std::size_t equals = variable.find('=');
-    if (equals == variable.npos && std::getenv(variable.c_str()) == nullptr)
-      throw BadInput(fmt::format("--env {}: this variable is not set", variable));
-    if (equals == variable.npos) detail::keep_secret(variable, std::getenv(variable.c_str()));
-    if (equals == variable.npos && std::ranges::any_of(command, detail::holds_secret)) {
-      throw BadInput(
-          fmt::format("--env {0}: the command holds this secret, and would be stored; "
-                      "let the test read it, as in sh -c 'test \"${0}\"'",
-                      variable));
-    }
-    values[variable.substr(0, equals)] = equals == variable.npos
-                                             ? "${" + variable + "}"
-                                             : servers::literal_value(variable.substr(equals + 1));
+/// The parts of one database must share a scenario, so its name then omits the date.
+std::string path_of_scenario(const TestOptions& options, const TestScenario& scenario) {
+  if (!options.file.empty()) return options.file;
+  const std::uint64_t hash = options.out.empty()
+                                 ? hash_text(scenario.without_holds() + options.seeds)
+                                 : scenario.hash_of_command();
+  return folder_of_tests() / fmt::format("{:08x}.yaml", hash >> 32);
+}
+
+/// Writes the scenario, after a run without holds that measures the test. Returns that run. If it
+/// fails, the failure needs no holds, and the scenario has none.
+std::optional<TestRun> prepare_scenario(const TestOptions& options, const TestScenario& scenario) {
+  const std::string& path = options.files[0];
+  const bool is_kept = (options.resume || !options.shard.empty()) && fs::exists(path);
+  if (is_kept && !scenario.has_command_of(bytes_of_file(path))) {
+    throw BadInput(fmt::format(
+        "{}: --resume and --shard keep this scenario, but it has another command, folder or --env",
+        path));
   }
-  std::string environment;
-  for (const auto& [name, value] : values)
-    environment += fmt::format("\n    {}: {}", text_to_line(name), text_to_line(value));
-  return fmt::format(
-      "name: test\nprotocol: servers\nnodes: 1\n"
-      "duration: 11min    # By then, `go test` has printed the stacks of a test that hangs.\n"
-      "progress: off\nabout: A test must exit with code 0, however late its threads are.\n"
-      "with:\n  test: true\n  command: [/bin/sh, -c, {}]\n  workdir: {}\n  project: /\n  env:{}\n"
-      "  processors: 4\n  shuffle: true\n  go_direct_io: false\n  warmup: 0s\n"
-      "chaos: [{{ at: 0s, hold_threads: n1 }}]\n",
-      text_to_line(script_of(command)), text_to_line(fs::current_path().string()), environment);
-}
-
-/// Runs one seed again, and returns its result.
-nlohmann::json run_again(const ScenarioOptions& options, std::uint64_t seed,
-                         const std::vector<std::string>& more) {
-  std::vector<std::string> words = options.arguments();
-  words.insert(words.begin(), {"run", "--json", "--seed", std::to_string(seed)});
-  words.insert(words.end(), more.begin(), more.end());
-  host::ChildProcess child(words, /*errors_too=*/true);
-  std::string output;
-  for (std::string line; child.read_line(line);) output += line + '\n';
-  const nlohmann::json result = result_in(output);
-  return result.is_object() ? result : nlohmann::json::object();
-}
-
-struct TestOutput {
-  std::string log;  // Each line begins with its time.
-  std::string notes;
-};
-
-TestOutput output_of(const ScenarioOptions& options, std::uint64_t seed) {
-  const fs::path logs = os::new_name("logs");
-  const nlohmann::json result = run_again(options, seed, {"--logs", logs.string()});
-  TestOutput output = {bytes_of_file(logs / "n1.log"), ""};
-  for (const std::string& note : result.value("notes", std::vector<std::string>())) {
-    if (note != kReplaysExactly) output.notes += "note: " + note + '\n';
-  }
-  return output;
-}
-
-/// `go test` and CTest read what a test prints.
-std::string screen_without_failure(const SweepReport& report) {
-  RunRow first;
-  first.job.seed = report.header->seeds.first;
-  // A test that has exceeded the budget with its first seed is not run to its end again.
-  const bool has_ended = report.summary->tallies().at(0).runs > 0;
-  std::istringstream log(has_ended ? output_of(options_of(report, first), first.job.seed).log : "");
-  std::string output;
-  for (std::string line; std::getline(log, line);) output += line.substr(line.find(' ') + 1) + '\n';
-  return output + gap_section(report.summary->gaps()) + open_seeds_text(report) +
-         totals_text(report);
-}
-
-std::string remark_if_broken(const ScenarioOptions& options, std::uint64_t seed) {
-  constexpr std::uint64_t kControls = 8;
-  for (std::uint64_t i = 1; i <= kControls; ++i) {
-    const nlohmann::json result =
-        run_again(options, seed + i, {"--set", "chaos=[]", "--set", "with.shuffle=false"});
-    if (result.value("verdict", "") != "fail") return "";
-  }
-  return fmt::format(
-      "{} further seeds fail without any hold, so the test is not flaky. Either it is\n"
-      "broken, or it needs a variable (see --env) or something that is not simulated.\n",
-      kControls);
-}
-
-std::string test_screen(const SweepReport& report) {
-  if (report.summary->groups().empty()) return screen_without_failure(report);
-  const RunRow& row = report.summary->groups().front()->cheapest;
-  const ScenarioOptions options = options_of(report, row);
-  auto [text, notes] = output_of(options, row.job.seed);
-  if (!text.empty())
-    text = fmt::format("The output of the test with seed {}:\n{}\n", row.job.seed, text);
-  text += sweep_screen(report) + wrapped(notes, screen_width(result_stream()));
-  const std::string remark = remark_if_broken(options, row.job.seed);
-  if (!remark.empty()) return text + remark;
-  return text + fmt::format("why:    {}\nshrink: {}\n",
-                            repeat_command(options, row.job.seed, "why"),
-                            repeat_command(options, row.job.seed, "shrink"));
+  const auto write = [&](const std::string& file, const std::string& text) {
+    Outputs().open("--scenario", file, FileKind::kScenario).write(text);
+  };
+  ScenarioOptions of_pilot = options.scenario;
+  of_pilot.file = os::new_name("test.yaml");
+  write(of_pilot.file, scenario.without_holds());
+  std::optional<TestRun> pilot =
+      run_test(of_pilot, seeds_of(options).first,
+               options.budget.empty() ? std::nullopt : duration_of(options.budget, "--budget"));
+  if (is_kept) return pilot;
+  write(path, pilot && pilot->verdict == Verdict::kFail
+                  ? scenario.without_holds()
+                  : scenario.with_holds(pilot ? pilot->calls : tracer::CallCounts{}));
+  return pilot;
 }
 
 int sweep_test(const TestOptions& given) {
@@ -180,16 +105,21 @@ int sweep_test(const TestOptions& given) {
     if (!fs::is_regular_file(program)) throw BadInput(fmt::format("{}: no such file", program));
     program = fs::absolute(program).lexically_normal();
   }
-  const std::string text = text_of_test(options.command, options.variables);
-  options.files = {
-      given.file.empty()
-          ? (folder_of_tests() / fmt::format("{:08x}.yaml", hash_text(text) >> 32)).string()
-          : given.file};
-  Outputs().open("--scenario", options.files[0], FileKind::kScenario).write(text);
+  const TestScenario scenario(options.command, options.variables);
+  options.files = {path_of_scenario(options, scenario)};
   options.until_failure = !options.keeps_going;
   if (options.seeds.empty() && options.budget.empty()) options.seeds = "1..100";
-  const int code = sweep_and_report(options, options, test_screen);
-  if (code == 0 && is_new && given.file.empty()) fs::remove_all(copy.parent_path());
+  if (given.seeds.empty() && std::ranges::any_of(options.command, lists_tests))
+    options.seeds = "32..32";  // This one has no holds.
+  const std::optional<TestRun> pilot = prepare_scenario(options, scenario);
+  std::optional<TestScreen> screen;
+  if (!options.json) screen.emplace(options.variables, options.verbose);
+  const int code = sweep_and_report(
+      options, options, [&](const SweepReport& report) { return screen.value()(report, pilot); });
+  if (code == 0 && given.file.empty() && given.out.empty()) {
+    fs::remove(options.files[0]);
+    if (is_new) fs::remove_all(copy.parent_path());
+  }
   return code;
 }
 
@@ -205,7 +135,7 @@ void add_test_command(CLI::App& app, int& exit_code) {
                       "seed range A..B (default: 1..100, or unbounded with --budget)");
   command
       ->add_option("--env", options.variables,
-                   "set a variable for the test, or pass it on; repeatable")
+                   "set a variable for the test, or keep its value secret; repeatable")
       ->type_name("NAME[=VALUE]")
       ->allow_extra_args(false)
       ->take_all();

@@ -152,7 +152,8 @@ constexpr GlossaryEntry kGlossary[] = {
      "An instance of a service that correctly refuses requests while another one serves them. "
      "`workload.standbys` names the services that have such instances."},
     {"thread hold", "",
-     "A short delay of one thread of a real program at a system call or a lock, which lets other "
+     "A short delay of one thread of a real program at a system call, a lock or an instruction, "
+     "which lets other "
      "threads overtake it. The fault `hold_threads` and `seedbed test` make such holds. The "
      "faults `hold` and `interleave` are different: they delay messages and requests."},
     {"final command", "",

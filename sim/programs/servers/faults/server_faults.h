@@ -67,7 +67,7 @@ struct WalkOptions {
 struct SwitchOptions {
   Range<Duration> hold;
   std::string switches;
-  std::uint64_t odds = 0;
+  std::uint64_t odds = 0, steps = 0, calls = 0, boot_calls = 0;
 };
 struct SkipOptions {
   Range<Duration> time;

@@ -4,6 +4,7 @@
 #include "sim/chaos/rolling_restart.h"
 #include "sim/programs/program_runtime.h"
 #include "sim/programs/servers/keys/application_rules.h"
+#include "sim/programs/servers/keys/inherited.h"
 #include "sim/programs/servers/keys/references.h"
 #include "sim/programs/servers/keys/service_keys.h"
 #include "sim/programs/servers/spec/application.h"
@@ -30,6 +31,7 @@ class KeysOfServers final : public programs::ProgramKeys {
   void settle(const Cursor& root, Draft& draft) const override {
     choose_defaults(root, draft.scenario);
     settle_application(root, draft);
+    settle_inherited_variables(draft.scenario);
   }
   void check_key_of_servers(const Cursor&) const override {}
   void add_words(PropertyWords& words) const override { words.has_logs = words.has_points = true; }

@@ -11,7 +11,9 @@
 #include <vector>
 
 #include "sim/programs/os/rooted_path.h"
+#include "sim/programs/servers/compose/variables.h"
 #include "sim/programs/servers/spec/commands.h"
+#include "sim/programs/servers/spec/reference_text.h"
 #include "sim/programs/tracer/environment.h"
 #include "sim/programs/tracer/machine/disk_folder.h"
 #include "sim/programs/tracer/machine/host_paths.h"
@@ -62,7 +64,24 @@ void set_sdk_variables(Variables& variables) {
   set_variable(variables, "ANTITHESIS_STOP_FAULTS", tracer::kStopFaultsScript);
 }
 
+bool inherits_variables(const Parameters& parameters) {
+  return !parameters.inherits.entries().empty();
+}
+
+Variables environment_of_test(const Parameters& parameters) {
+  Variables variables = tracer::runtime_variables();
+  for (const auto& [name, checksum] : parameters.inherits.entries()) {
+    if (const std::optional<std::string> value = compose::shell_variable(std::string(name)))
+      set_variable(variables, name, name == "PATH" ? tracer::callers_path() : *value);
+  }
+  if (parameters.workdir) set_variable(variables, "PWD", nodes::only_word(parameters.workdir));
+  set_variables(variables, parameters.env);
+  set_sdk_variables(variables);
+  return variables;
+}
+
 Variables environment_of(const Parameters& parameters, const Cluster& cluster, NodeId node) {
+  if (inherits_variables(parameters)) return environment_of_test(parameters);
   const ServiceSpec& service = cluster.service_of(node);
   Variables variables = tracer::node_environment();
   set_variable(variables, "HOME", "/data");
@@ -202,11 +221,17 @@ Launch launch_with(const Parameters& parameters, const Cluster& cluster, NodeId 
   // An image may have no shell.
   if (!root.is_foreign()) program.command = {"/bin/sh", "-c", R"(exec "$@")", "sh"};
   if (parameters.test && !root.is_foreign()) program.command[2] += " </dev/null";
+  for (const auto& [name, checksum] : parameters.inherits.entries()) {
+    if (needs_bash(name) && !root.is_foreign()) program.command[0] = "/bin/bash";
+  }
   // A test finds its files where they are on the host.
   std::ranges::copy(root.is_set() || parameters.test ? command : words_on(launch.machine, command),
                     std::back_inserter(program.command));
-  program.output_to_log = is_server;
+  program.output_to_log = is_server && !parameters.test;
+  program.charges_computing = program.keeps_output = is_server && parameters.test;
   program.environment = environment_of(parameters, cluster, node);
+  if (inherits_variables(parameters))
+    launch.machine.callers_home = variable_in(program.environment, "HOME");
   program.directory = nodes::only_word(service.workdir);
   program.pauses_after_log_line = cluster.watches_logs && !parameters.test;
   program.pauses_at_points = cluster.watches_points && is_server;

@@ -35,7 +35,7 @@ struct Parameters {
   CommandLine client;
   Duration warmup = 2_s;
   TextMap roles;
-  TextMap env;
+  TextMap env, inherits;
   TextMap needs;
   Duration restart = 1_s;
   Duration recovery = 20_s;
@@ -155,6 +155,9 @@ struct Parameters {
     declare_words(p, "symptoms", symptoms, WordList::kTexts,
                   "with `test`, parts of lines of its output that tell its failures apart, such "
                   "as the name of a test case; `shrink` then keeps those that have occurred");
+    p("inherits", inherits,
+      "with `test`, the variables of the shell that it gets in place of a server's, each with a "
+      "checksum of its value");
   }
 
   constexpr void size_parameters(auto& p) {

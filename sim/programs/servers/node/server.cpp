@@ -82,7 +82,8 @@ static void count_reaction(ClusterRecord& record, std::string_view line, Time no
 void Server::on_log(Context& ctx, std::string_view line) {
   count_reaction(server_journal(ctx).cluster, line, ctx.true_now());
   for (const std::string& symptom : parameters_.symptoms.words()) {
-    if (line.contains(symptom)) server_journal(ctx).tests.symptoms.insert(symptom);
+    if (line.contains(symptom) || nodes::shape_of_line(line) == symptom)
+      server_journal(ctx).tests.symptoms.insert(symptom);
   }
   for (const auto& [text, role] : announcements_) {
     if (!line.contains(text)) continue;

@@ -35,6 +35,12 @@ constexpr FaultField kHoldThreadsFields[] = {
     {"odds", detail::kOwnOption<&SwitchOptions::odds>, false,
      "at first, one in this many stops is a hold (default: a random number from 2 to 256)", "", 1,
      1'000'000},
+    {"steps", detail::kOwnOption<&SwitchOptions::steps>, false,
+     "most instructions that a seed executes singly, to preempt threads (default: 10000)", "", 1},
+    {"calls", detail::kOwnOption<&SwitchOptions::calls>, false,
+     "system calls of a run without holds; most seeds then hold only during a part of them"},
+    {"boot_calls", detail::kOwnOption<&SwitchOptions::boot_calls>, false,
+     "those of `calls` that only start a runtime, and that most seeds skip"},
     {"holds", detail::kOwnOption<&SwitchOptions::switches>, false,
      "the only holds to make, with commas between them, or `none` (default: random ones)"}};
 
@@ -74,7 +80,7 @@ void begin_switches(World& world, Firing& firing) {
 
 /// A sweep counts its seeds upwards, so it tries the short holds first.
 void begin_holds(World& world, Firing& firing) {
-  constexpr std::uint64_t kCycle = 32, kOctaves = 10, kPowersOfOdds = 8;
+  constexpr std::uint64_t kCycle = 32, kOctaves = 10, kPowersOfOdds = 8, kSteps = 10'000;
   firing.record.on = resolve(firing.fault.who, world, firing.rng);  // Some may start later.
   const std::uint64_t place = (world.config().seed - 1) % kCycle;
   Duration longest = pick(firing.rng.next(), firing.fault.own.get<SwitchOptions>().hold);
@@ -88,8 +94,14 @@ void begin_holds(World& world, Firing& firing) {
     const std::uint64_t first = firing.rng.below(kPowersOfOdds);
     odds = std::uint64_t{2} << std::min(first, firing.rng.below(kPowersOfOdds));
   }
+  const SwitchOptions& given = firing.fault.own.get<SwitchOptions>();
   start_holds(world, firing,
-              {.hold = longest.count(), .odds = odds, .is_everywhere = true, .at_inversion = 0},
+              {.hold = longest.count(),
+               .odds = odds,
+               .is_everywhere = true,
+               .at_inversion = 0,
+               .steps = given.steps == 0 ? kSteps : given.steps,
+               .calls = {given.boot_calls, given.calls}},
               "at any stop");
 }
 
@@ -117,9 +129,8 @@ void end_switches(World& world, const UnderWay& under_way) {
 constinit const FaultInfo kHoldThreads = {
     .name = "hold_threads",
     .about =
-        "A thread of a real server may be late at any system call, at a lock of the C library, or "
-        "at one of Go's locks and channels. So may a packet between two of the server's own "
-        "sockets.",
+        "A thread of a real server may be late at any system call, at a lock, or between any two "
+        "instructions. So may a packet between two of the server's own sockets.",
     .source = "the chaos mode of rr",
     .fields = kHoldThreadsFields,
     .begin = begin_holds,

@@ -20,8 +20,10 @@ void Host::on(Context& ctx, const races::SwitchThreads&) {
 }
 
 void Host::record_holds(Context& ctx, const tracer::Incidents& incidents) {
-  if (incidents.switches.empty()) return;
+  if (incidents.calls.all == 0 && incidents.switches.empty()) return;
   races::RaceRecord& record = server_journal(ctx).races;
+  record.calls = incidents.calls;
+  record.calls_during_holds[ctx.self()].append_range(incidents.calls_during_holds);
   const auto own = record.switched.find(ctx.self());
   if (own == record.switched.end()) return;
   const Time now = ctx.true_now();

@@ -50,6 +50,8 @@ struct RaceRecord {
   std::map<std::size_t, std::string> held_calls;  // By the record of each `interleave`.
   std::vector<Interleaving> interleavings;
   std::vector<Switch> switches;
+  std::map<NodeId, std::vector<tracer::CallDuringHold>> calls_during_holds;
+  tracer::CallCounts calls;          // Those of the node whose holds have counted last.
   std::vector<Range<Time>> delays;   // A call or a thread was held during each.
   std::vector<Range<Time>> misuses;  // Requests had an order that no round has.
   std::vector<Anomaly> anomalies;

@@ -4,8 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "sim/base/text.h"
+#include "sim/programs/nodes/log.h"
 #include "sim/programs/servers/checks/request_operations.h"
 #include "sim/programs/servers/faults/server_faults.h"
 #include "sim/programs/servers/node/server_journal.h"
@@ -96,6 +98,33 @@ detail::RuntimeSearch::Choices choices_of_holds(const races::RaceRecord& record,
   return choices;
 }
 
+std::string thread_text(int thread, const std::string& name) {
+  return fmt::format("thread {}{}", thread,
+                     name.empty() ? "" : " (" + nodes::printable(name) + ")");
+}
+
+/// Returns a sentence for each of the first threads that made calls during the hold.
+std::vector<std::string> what_others_did(const std::string& hold,
+                                         std::span<const tracer::CallDuringHold> calls) {
+  constexpr std::size_t kMostThreads = 3, kMostCalls = 4;
+  std::vector<std::pair<std::string, std::vector<std::string>>> threads;
+  for (const tracer::CallDuringHold& call : calls) {
+    if (call.hold != hold) continue;
+    const std::string who = thread_text(call.thread, call.thread_name);
+    auto own = std::ranges::find(threads, who, [](const auto& entry) { return entry.first; });
+    if (own == threads.end()) own = threads.insert(own, {who, {}});
+    const std::string what = fmt::format("`{}` in {}", call.call, call.place);
+    if (!std::ranges::contains(own->second, what)) own->second.push_back(what);
+  }
+  std::vector<std::string> sentences;
+  for (const auto& [who, all] : threads | std::views::take(kMostThreads)) {
+    sentences.push_back(fmt::format("Meanwhile, {} called {}{}.", who,
+                                    fmt::join(all | std::views::take(kMostCalls), ", then "),
+                                    all.size() > kMostCalls ? ", and more" : ""));
+  }
+  return sentences;
+}
+
 }  // namespace
 
 void add_races_to_story(const Run& run, const Violation& violation,
@@ -120,9 +149,12 @@ void add_races_to_story(const Run& run, const Violation& violation,
     why.summary.push_back(
         s.thread == races::Switch::kNoThread
             ? fmt::format("At {}, `{}` on {} was held for {}.", to_text(s.at), s.name, node, length)
-            : fmt::format("At {}, thread {} of {} was held for {} at `{}`{}{}.", to_text(s.at),
-                          s.thread, node, length, s.name, s.stack.empty() ? "" : ", in ",
-                          fmt::join(s.stack, " < ")));
+            : fmt::format("At {}, {} of {} was held for {} at `{}`{}{}.", to_text(s.at),
+                          thread_text(s.thread, s.thread_name), node, length, s.name,
+                          s.stack.empty() ? "" : ", in ", fmt::join(s.stack, " < ")));
+    if (const auto calls = journal.races.calls_during_holds.find(s.node);
+        calls != journal.races.calls_during_holds.end())
+      why.summary.append_range(what_others_did(s.name, calls->second));
   }
 }
 

@@ -14,6 +14,7 @@
 #include "sim/programs/servers/search/swarm_actions.h"
 #include "sim/programs/servers/search/swarm_clients.h"
 #include "sim/programs/servers/search/swarm_experiments.h"
+#include "sim/programs/servers/search/test_details.h"
 #include "sim/programs/servers/spec/application.h"
 #include "sim/programs/servers/spec/commands.h"
 
@@ -118,6 +119,9 @@ class SearchOfServers final : public programs::ProgramSearch {
   }
   std::vector<Choices> choices_of(const std::shared_ptr<const Scenario>& s) const override {
     return choices_of_races(s);
+  }
+  void add_details(const Run& run, RunDetails& details) const override {
+    if (is_single_test(run.scenario())) add_test_details(run, details);
   }
   bool is_one_test(const Scenario& s) const override { return is_single_test(s); }
   bool explain(const std::shared_ptr<const Scenario>& s, const Violation& violation,

@@ -17,6 +17,11 @@ inline std::string name_in_reference(std::string_view text) {
   return is_name ? std::string(name) : "";
 }
 
+/// Whether /bin/sh would drop a variable of this name.
+inline bool needs_bash(std::string_view name) {
+  return name_in_reference("${" + std::string(name) + "}").empty();
+}
+
 /// Returns the text that a scenario needs for this literal value: `$${NAME}` for `${NAME}`.
 inline std::string literal_value(const std::string& value) {
   return name_in_reference(value).empty() ? value : '$' + value;

@@ -26,7 +26,7 @@ class NodeClocks {
   /// Returns whether the wall clock has jumped.
   bool set(Clocks now);
   /// Advances the clocks by the time that reading them takes.
-  void count_read() { tracer::count_read(*page_); }
+  void count_read(bool is_wall = false) { tracer::count_read(*page_, is_wall); }
   void charge(os::Nanoseconds time) {
     page_->monotonic += time, page_->wall += time, page_->cpu_time += time;
   }

@@ -1,5 +1,5 @@
 // Applies hold_rule.h at the stops of a thread: before a system call, after one, at a lock of the C
-// library, and at Go's locks and channels.
+// library, and at Go's locks and channels. preemption.cpp adds the stops between instructions.
 //
 // A held thread is runnable, but does not get the processor. So it stays queued, and signals and
 // deadlines wait for it. SIGSTOP is a hold without a deadline. The faults and `shuffle` differ only
@@ -10,6 +10,7 @@
 
 #include "sim/programs/tracer/kernel/kernel.h"
 #include "sim/programs/tracer/ptrace/process_files.h"
+#include "sim/programs/tracer/ptrace/stepper.h"
 
 namespace seedbed::tracer {
 
@@ -29,15 +30,16 @@ bool inverts_lock_order(Task& task, const LockUse& use) {
   return locks.inverted.contains(use.lock);
 }
 
-/// Python's own frames say more than those of its interpreter.
-std::vector<std::string> stack_at(Task& task, Tracee::Frame frame) {
-  constexpr std::size_t kMostFrames = 8;
-  std::vector<std::string> frames = task.process.unwinder.sources_of(task.id(), frame);
-  if (const LockCode code(task.id()); code.python)
-    frames = code.python->stack_of(task.id(), kMostFrames);
-  if (frames.empty()) return {stem_of_module(link_of(fmt::format("/proc/{}/exe", task.id())))};
-  frames.resize(std::min(frames.size(), kMostFrames));
-  return frames;
+/// Those of a virtual machine are busy, and guard only its own data.
+bool shares_its_locks(const TracedProcess& process) {
+  return process.interpreter.empty() || process.interpreter == "python";
+}
+
+bool asks_for_locks(const SwitchOptions& options) {
+  const auto is_lock = [](const std::string& name) {
+    return name.starts_with("lock in ") || name.starts_with("unlock in ");
+  };
+  return !options.is_everywhere || (options.names && std::ranges::any_of(*options.names, is_lock));
 }
 
 }  // namespace
@@ -70,7 +72,8 @@ void Kernel::switch_threads(const SwitchOptions& options) {
 void Kernel::set_breakpoints(Task& task) {
   if (!holding_ || holding_->traps > Holding::kMostTraps || !may_hold(task)) return;
   if (task.process.is_go) arm_go_stops(task, holding_->rule);
-  else follow_locks(task);
+  else if (shares_its_locks(task.process) || asks_for_locks(holding_->rule.options()))
+    follow_locks(task);
 }
 
 void Kernel::remove_breakpoints() {
@@ -79,9 +82,10 @@ void Kernel::remove_breakpoints() {
 
 void Kernel::on_new_thread(Task& parent) {
   TracedProcess& process = parent.process;
-  if (!std::exchange(process.locks.has_threads, true) && !process.job) {
+  if (!std::exchange(process.locks.has_threads, true)) {
     const std::string stem = stem_of_module(link_of(fmt::format("/proc/{}/exe", parent.id())));
-    incidents_.has_threads |= stem == "python" || !is_interpreter(stem);
+    if (is_interpreter(stem)) process.interpreter = stem;
+    incidents_.has_threads |= !process.job && shares_its_locks(process);
   }
   if (!process.is_go) set_breakpoints(parent);
 }
@@ -99,7 +103,8 @@ bool Kernel::holds_everywhere() const {
 void Kernel::hold(Task& task, ThreadSwitch made, const std::function<Tracee::Frame()>& frame) {
   SEEDBED_ASSERT(made.hold > 0, "a hold that is recorded has a length");
   made.thread = task.number;
-  if (holding_->rule.options().names) made.stack = stack_at(task, frame());
+  if (std::exchange(task.has_passed_call, false)) task.tracee.run_to_end_of_call();
+  explain_hold(task, made, frame);
   task.held_until = clocks_.after(made.hold);
   incidents_.switches.push_back(std::move(made));
   syscalls_.on_long_call(task);
@@ -107,13 +112,34 @@ void Kernel::hold(Task& task, ThreadSwitch made, const std::function<Tracee::Fra
 }
 
 bool Kernel::holds_at_call(Task& task, std::string_view side) {
+  constexpr std::uint64_t kRarityOfStepsInGo = 32;  // Its locks and channels are cheaper stops.
+  task.stretch.reset();
+  const bool has_cloned = std::exchange(task.has_cloned, false);
   if (!holds_everywhere() || !may_hold(task)) return false;
   // A new thread has made no call, and has yet to return from that of its parent.
-  const std::string call = task.has_called ? syscalls_.name_of(task.call.number) : "clone";
-  const auto made = holding_->rule.decide(
-      {fmt::format("{} {}", side, call), static_cast<std::uint64_t>(task.number)});
-  if (made) hold(task, *made, [&] { return task.tracee.frame_of_call(); });
+  const std::string call = has_cloned        ? "clone returns"
+                           : task.has_called ? syscalls_.name_of(task.call.number)
+                                             : "clone";
+  HoldRule& rule = holding_->rule;
+  HoldRule::Stop stop = {.site = fmt::format("{} {}", side, call),
+                         .context = static_cast<std::uint64_t>(task.number),
+                         .thread = task.number,
+                         .is_in_interpreter = !task.process.interpreter.empty(),
+                         .has_rival = has_runnable_task() || !held_.empty()};
+  const auto made = rule.decide(stop);
+  if (side == "after" && (tasks_.size() > 1 || rule.options().names)) {
+    stop.rarity = task.process.is_go ? kRarityOfStepsInGo : 1;
+    task.stretch = rule.stretch_after(stop);
+  }
+  if (made) hold(task, *made, [&] { return present_frame(task.id()); });
   return made.has_value();
+}
+
+/// The stop counts for `shuffle` in any case, so that removing a hold does not move those.
+bool Kernel::is_late_at_call(Task& task, std::string_view side) {
+  if (!holds_at_call(task, side)) return shuffles_at(task);
+  if (task.shuffle) task.shuffle->pass(kAnyCall, 1);
+  return true;
 }
 
 bool Kernel::holds_at_go_stop(Task& task) {
@@ -128,6 +154,7 @@ bool Kernel::holds_at_go_stop(Task& task) {
 bool Kernel::on_breakpoint(Task& task, const Breakpoints::Hit& hit) {
   constexpr std::uint64_t kRarityOfInternalLock = 6;
   if (hit.interruption) return on_stop(task, *hit.interruption);
+  if (hit.has_passed && task.stretch) ++task.stretch->steps;
   if (!hit.has_passed || !holding_) return true;
   if (++holding_->traps > Holding::kMostTraps) return remove_breakpoints(), true;
   HoldRule& rule = holding_->rule;

@@ -19,6 +19,8 @@ namespace {
 /// Real processes do not start in the same nanosecond, and some seed their generators with the
 /// time.
 constexpr std::uint64_t kStartupJitter = os::kMillisecond;
+/// This much shows in a `timeval`, and in a double that holds the date.
+constexpr os::Nanoseconds kVisibleTime = 1'009;
 
 std::unique_ptr<Machine> machine_for(ProgramOptions& options) {
   if (options.machine != nullptr) return nullptr;
@@ -42,6 +44,7 @@ Kernel::Kernel(ProgramOptions options, SyscallLayer syscalls)
       descriptor_channel_(socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)),
       random_state_(options_.seed) {
   begin_costs();
+  if (options_.charges_computing) clocks_.page().least_wall_step = kVisibleTime;
   options_.first_id += machine().used_ids;
   prctl(PR_SET_CHILD_SUBREAPER, 1);  // See pass_on_children.
   const sockaddr_un at = os::unix_address(descriptor_channel_path());
@@ -202,6 +205,7 @@ static std::uint64_t next_random_bits(std::uint64_t& state) {
 Incidents Kernel::take_incidents() {
   incidents_.has_unwritten_report = std::ranges::any_of(
       processes_, [](const auto& entry) { return !entry.second.unwritten_report.expired(); });
+  if (holding_) incidents_.calls = holding_->calls;
   incidents_.unreached = std::exchange(machine().network().failures, {});
   return std::exchange(incidents_, {});
 }

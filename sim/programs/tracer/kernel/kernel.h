@@ -195,6 +195,7 @@ class Kernel final : public RunningProgram {
   void pause(Task& task, Deadline deadline, std::function<bool()> is_ready = {});
   bool on_stop(Task& task, Stop stop);
   bool handle_call(Task& task);
+  bool pass_reported_call(Task& task);
   void finish_call(Task& task, std::int64_t result);
   void block(Task& task, Blocked blocked);
   void log_call(const Task& task, std::optional<std::int64_t> result, std::string_view note = "");
@@ -226,6 +227,7 @@ class Kernel final : public RunningProgram {
     std::uint64_t traps = 0;
     Deadline ends = {};        // Once it is set, there are no more holds.
     Deadline inversion = {0};  // A thread waits in the middle of a lock inversion until then.
+    CallCounts calls = {};
   };
   /// A shortcut does not tell its call in advance, so all calls are one site for `shuffle`.
   static constexpr const char* kAnyCall = "call";
@@ -235,10 +237,12 @@ class Kernel final : public RunningProgram {
   bool may_hold(const Task& task) const;
   bool holds_everywhere() const;
   void hold(Task& task, ThreadSwitch made, const std::function<Tracee::Frame()>& frame);
-  /// These three return whether they have held the task. `side` is "before" or "after".
+  /// These four return whether they have held the task. `side` is "before", "during"
+  /// or "after".
   bool holds_at_call(Task& task, std::string_view side);
   bool holds_at_go_stop(Task& task);
   bool shuffles_at(Task& task);
+  bool is_late_at_call(Task& task, std::string_view side);
   std::optional<HoldRule> rule_of_shuffle(int thread) const;
   int take_next_task();
   bool is_held(const Task& task) const;
@@ -246,6 +250,18 @@ class Kernel final : public RunningProgram {
   void release_held_tasks();
   /// Returns whether the task can continue.
   bool on_breakpoint(Task& task, const Breakpoints::Hit& hit);
+
+  // preemption.cpp
+  /// Steps through the task's stretch, and returns whether it has held the task. Otherwise it may
+  /// have left a stop in `deferred`.
+  bool preempts(Task& task);
+
+  // hold_notes.cpp
+  void explain_hold(Task& task, ThreadSwitch& made, const std::function<Tracee::Frame()>& frame);
+  bool explains_holds() const;
+  void note_creator(const Task& parent, Task& child) const;
+  void measure_call(Task& task);
+  void note_call(Task& task);
 
   // processes.cpp
   Task& add_task(TracedProcess& process, pid_t id, int number);

@@ -36,7 +36,9 @@ struct TracedProcess {
   bool is_sanitized = false;
   os::Nanoseconds started = 0;  // On the monotonic clock.
   bool is_go = false;
-  bool may_probe_rseq = false;  // The C library does so once after `exec`.
+  std::string interpreter;  // Its name, if the process is one and has started a thread.
+  os::Nanoseconds time_at_last_call = 0;  // Its CPU time, in a run that measures a test.
+  bool may_probe_rseq = false;            // The C library does so once after `exec`.
   int nice = 0;
   Account account;
   /// Counts the signals that were sent to it. The tracer asks the kernel only after a change.

@@ -75,7 +75,7 @@ void Kernel::on_clone(Task& parent, Stop::Kind kind) {
       add_task(kind == Stop::kNewThread ? parent.process : processes_[number], id, number);
   await(child);  // Its first stop.
   enqueue(child);
-  if (kind == Stop::kNewThread) on_new_thread(parent);
+  if (kind == Stop::kNewThread) on_new_thread(parent), note_creator(parent, child);
   if (options_.logs_syscalls) {
     log_.push_back(fmt::format("{} {}() = {}", visible_id(parent.number),
                                kind == Stop::kNewThread ? "clone" : "fork", visible_id(number)));
@@ -93,7 +93,7 @@ void Kernel::on_exec(Task& task) {
   std::erase_if(process.files,
                 [&](const auto& file) { return link_of(task.id(), file.first).empty(); });
   std::erase_if(process.timers, [](const auto& timer) { return timer.first >= 0; });
-  process.unwinder = {};
+  process.unwinder = {}, process.interpreter = {};
   process.may_probe_rseq = true;
   process.locks = {}, task.locks = {};
   process.shortcuts = {process.shortcuts.may_watch_reads};

@@ -191,7 +191,7 @@ void Kernel::run_slice(Task& task) {
 void Kernel::run_until_blocked(Task& task) {
   // A thread that has been woken may be late, like a new one.
   if (std::exchange(task.is_returning, false) &&
-      (holds_at_call(task, "after") || shuffles_at(task)))
+      is_late_at_call(task, task.next == Task::Next::kRetry ? "during" : "after"))
     return;
   if (!prepare(task)) return;
   if (task.deferred && !on_stop(task, *std::exchange(task.deferred, std::nullopt))) return;
@@ -205,8 +205,9 @@ void Kernel::run_until_blocked(Task& task) {
       task.tracee.finish_fork(static_cast<std::int64_t>(task.next_value));
     }
     SEEDBED_ASSERT(!task.blocked && !task.deferred, "thread {} resumes during a wait", task.number);
+    if (task.stretch && preempts(task)) return;
     allow_shortcuts(task, kSlice - std::min(stops, kSlice));
-    run_to_stop(task);
+    if (!task.deferred) run_to_stop(task);
     stops += complete_shortcuts(task);
     if (task.blocked) return;
     if (task.deferred->signal == SIGSEGV && syscalls_.absorbs_fault(task)) {
@@ -216,7 +217,8 @@ void Kernel::run_until_blocked(Task& task) {
     const Stop::Kind kind = task.deferred->kind;
     if (kind == Stop::kSyscall) task.spin_time = 0;
     const bool is_at_lock = holding_ && task.deferred->signal == SIGTRAP;
-    if (kind == Stop::kSyscall || (kind == Stop::kSignal && !is_at_lock)) {
+    const bool is_call = kind == Stop::kSyscall && !task.deferred->is_reported;
+    if (is_call || (kind == Stop::kSignal && !is_at_lock)) {
       // A thread that has read the clock for a while waits until the world has caught up.
       const bool is_ahead = clocks_.is_far_ahead();
       const os::Nanoseconds delay = is_ahead                 ? 1
@@ -236,13 +238,15 @@ void Kernel::run_until_blocked(Task& task) {
 
 /// Afterwards, the thread is paused in a spin, or `deferred` has a stop that no tick has affected.
 void Kernel::run_to_stop(Task& task) {
-  has_interrupted_ = false;
+  has_interrupted_ = task.has_passed_call = false;
   do {
     task.tracee.resume(std::exchange(task.signal, 0));
     may_interrupt_ = true;
     task.deferred = task.tracee.wait();
   } while (task.deferred->kind == Stop::kInterrupt && on_interrupt(task));
   if (has_interrupted_ && task.deferred->kind == Stop::kSyscall) task.tracee.cancel_interrupt();
+  if (task.deferred && task.deferred->kind == Stop::kSyscall && options_.holds.needs_all_calls())
+    task.deferred->is_reported = task.tracee.is_reported_call();
   limit_memory(task);
 }
 
@@ -283,12 +287,18 @@ bool Kernel::on_stop(Task& task, Stop stop) {
   switch (stop.kind) {
     case Stop::kSyscall:
       task.call = task.tracee.begin_call(), task.has_called = true;
-      if (!was_held && (holds_at_call(task, "before") || shuffles_at(task))) return defer();
+      if (!was_held &&
+          (stop.is_reported ? holds_at_call(task, "before") : is_late_at_call(task, "before")))
+        return defer();
       if (was_held && !task.has_reported_point && lets_signal_overtake(task)) return true;
+      if (stop.is_reported) return pass_reported_call(task);
       return pauses_at_point(task) ? defer() : handle_call(task);
     case Stop::kNewThread:
     case Stop::kFork:
-    case Stop::kVfork: on_clone(task, stop.kind); break;
+    case Stop::kVfork:
+      on_clone(task, stop.kind);
+      task.is_returning = task.has_cloned = holds_everywhere();
+      break;
     case Stop::kExec: on_exec(task); break;
     case Stop::kSignal: on_signal(task, stop.signal); break;
     case Stop::kInterrupt:
@@ -297,12 +307,21 @@ bool Kernel::on_stop(Task& task, Stop stop) {
   return !task.blocked;
 }
 
+/// Such a call is a stop only for holds, and is otherwise as if the filter had allowed it.
+bool Kernel::pass_reported_call(Task& task) {
+  const long call = task.call.number;
+  task.is_returning = task.has_passed_call =
+      call != SYS_clone && call != SYS_fork && call != SYS_vfork;  // These have their own stop.
+  return true;
+}
+
 bool Kernel::handle_call(Task& task) {
-  const bool returns = returns_to_its_caller(task.call), is_retry = task.progress.is_retry;
+  const bool returns = returns_to_its_caller(task.call);
   if (!returns) log_call(task, std::nullopt), measure_cost(task.process);
   if (!task.progress.is_retry) {
     if (os::Costs* const costs = os::Costs::of_this_thread()) ++costs->stops[task.call.number];
-    shortcuts::patch_if_frequent(task);
+    if (holding_) note_call(task);
+    if (!options_.holds.needs_all_calls()) shortcuts::patch_if_frequent(task);
   }
   notice_closes();
   task.lent = task.strings_read = 0;
@@ -324,15 +343,15 @@ bool Kernel::handle_call(Task& task) {
     return false;
   }
   machine().network().deliver_local();
+  task.is_returning = returns && holds_everywhere();
   if (std::holds_alternative<Yield>(result)) return wake(task, 0), false;
   if (const std::int64_t* const value = std::get_if<std::int64_t>(&result)) {
     finish_call(task, *value);
-    task.is_returning = !is_retry;
   } else if (options_.logs_syscalls && returns) {
     finish_call(task, task.execute());
   } else {
     task.tracee.pass(std::get<Native>(result).instead.value_or(task.call));
-    task.progress = {};
+    task.progress = {}, task.has_passed_call = task.is_returning;
   }
   return true;
 }

@@ -106,6 +106,7 @@ void Kernel::describe_signal(TracedProcess& process, siginfo_t& info) const {
 
 /// Handles a signal that is about to be delivered.
 void Kernel::on_signal(Task& task, int signal) {
+  task.stretch.reset();
   const auto ticks = [this] {
     clocks_.count_read();
     return static_cast<std::uint64_t>(clocks_.monotonic());

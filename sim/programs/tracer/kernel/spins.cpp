@@ -55,12 +55,22 @@ bool Kernel::preempt_if_due(Task& task, bool has_paused) {
   constexpr os::Nanoseconds kTick = os::kSecond / Watchdog::kTicksPerSecond;
   const os::Nanoseconds used = stall_.used();
   stall_.pausing_since = has_paused ? std::min(stall_.pausing_since, used) : os::kNever;
-  const os::Nanoseconds patience = nondeterminism_.empty() ? 2 * os::kSecond : 0;
+  // The loop may wait for a held thread, whose hold ends only if time passes.
+  os::Nanoseconds end_of_hold = os::kNever;
+  for (const auto& [number, other] : tasks_) {
+    if (!clocks_.has_passed(other->held_until))
+      end_of_hold = std::min(end_of_hold, other->held_until.time);
+  }
+  const bool has_held_thread = end_of_hold != os::kNever;
+  const os::Nanoseconds patience = !nondeterminism_.empty() ? 0
+                                   : has_held_thread        ? 200 * os::kMillisecond
+                                                            : 2 * os::kSecond;
   const bool spins = has_paused && used - stall_.pausing_since >= patience;
   if (!spins && task.spin_time + used < kLongestComputation) return false;
   note_nondeterminism("had a thread that seemed to spin, and was preempted at a point that varies");
   task.spin_time += std::max(used, kTick);
-  pause(task, clocks_.after(kPreemption), [] { return true; });
+  if (has_held_thread) pause(task, {end_of_hold});
+  else pause(task, clocks_.after(kPreemption), [] { return true; });
   return true;
 }
 

@@ -172,7 +172,13 @@ class Task {
   Deadline held_until = {0};          // It does not run before then, even if it is queued.
   os::Nanoseconds demoted_until = 0;  // The end of its latest hold at a lock of the C library.
   std::optional<HoldRule> shuffle;
+  std::optional<HoldRule::Stretch> stretch;
+  std::string explained_hold;           // The name of its latest hold, if that is in a short list.
+  std::uint64_t calls_during_hold = 0;  // Those of other threads.
+  std::string creator;  // With such a list, the place at which this thread was created.
   bool has_called = false;
+  bool has_cloned = false;       // Its latest call has created a thread or a process.
+  bool has_passed_call = false;  // The kernel executes that call only when the thread resumes.
   bool is_returning = true;  // It has yet to pass the stop after its latest call, or its first one.
   bool was_held = false;     // The hold at the stop in `deferred` has been decided.
   bool has_reported_point = false;  // That of the call in `deferred`.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -48,6 +49,9 @@ struct MachineOptions {
   SegmentOptions segments = {};
   /// On a full disk, a file can grow only to the next multiple of this, or into reserved blocks.
   std::uint32_t append_block = 4096;
+  /// If it is set, the machine stands for the caller's own. The account has this home folder, and
+  /// no file of the host looks newer than `epoch`.
+  std::optional<std::string> callers_home = {};
 };
 
 }  // namespace seedbed::tracer

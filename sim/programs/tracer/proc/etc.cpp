@@ -39,9 +39,9 @@ Entries etc_entries(const Task& task) {
                                          options.root.is_set() ? 11 : 1)),
       setting("nsswitch.conf", fmt::format("passwd: files\ngroup: files\nhosts: files{}\n",
                                            options.uses_name_server ? " dns" : "")),
-      setting("passwd", fmt::format("root:x:0:0::/root:/bin/sh\n{0}:x:{1}:{1}::/data:/bin/sh\n"
+      setting("passwd", fmt::format("root:x:0:0::/root:/bin/sh\n{0}:x:{1}:{1}::{2}:/bin/sh\n"
                                     "nobody:x:65534:65534::/nonexistent:/bin/false\n",
-                                    options.user, kUser)),
+                                    options.user, kUser, options.callers_home.value_or("/data"))),
       setting("group", fmt::format("root:x:0:\n{}:x:{}:\nnogroup:x:65534:\n", options.user, kUser)),
       // Unlike LD_PRELOAD, this survives a script that sets the variable or clears the environment.
       setting("ld.so.preload", can_preload ? std::string(kRandomDeviceLibrary) + "\n" : ""),

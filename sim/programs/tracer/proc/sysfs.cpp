@@ -11,6 +11,7 @@ namespace {
 Entries processor_entries(const Machine& machine, int cpu) {
   const std::string own = std::to_string(cpu);
   return {value("online", "1"),
+          value("microcode/version", "0x1"),
           value("topology/core_id", own),
           value("topology/physical_package_id", "0"),
           value("topology/thread_siblings", cpu_mask(std::uint64_t{1} << cpu)),

@@ -42,6 +42,7 @@ struct ClockPage {
   std::int64_t cpu_time;   // What the reads have taken. It is the only CPU time that is simulated.
   std::int64_t reads;      // Since the program last stopped polling the clock.
   std::int64_t limit;      // From this monotonic time on, a read stops in the tracer.
+  std::int64_t least_wall_step;  // A read of the wall clock takes at least this time.
   /// Holds the arguments of the system calls that the tracer makes a program execute.
   alignas(16) char scratch[kSharedSize - 64];
 };
@@ -51,14 +52,15 @@ constexpr std::uintptr_t kScratchAddress = kPageAddress + offsetof(ClockPage, sc
 /// Advances the clocks by the cost of a read. A program that reads them very often is busy-waiting,
 /// so they advance faster. No step divides a millisecond, as some calibration loops wait for one to
 /// end between two particular reads.
-__attribute__((always_inline)) inline void count_read(ClockPage& page) {
+__attribute__((always_inline)) inline void count_read(ClockPage& page, bool is_wall = false) {
   constexpr std::int64_t kManyReads = 10'000, kStep = 23, kLongStep = 997;
   constexpr std::int64_t kPlausibleReads = 10'000'000, kMostDoublings = 7;
   const std::int64_t excess = ++page.reads - kManyReads;
   // The step doubles only much later, because a program that does real work reads the clock too.
   const std::int64_t rounds = excess > kPlausibleReads ? (excess - kPlausibleReads) / 100'000 : 0;
   const std::int64_t doublings = rounds < kMostDoublings ? rounds : kMostDoublings;
-  const std::int64_t step = excess > 0 ? kLongStep << doublings : kStep;
+  std::int64_t step = excess > 0 ? kLongStep << doublings : kStep;
+  if (is_wall && step < page.least_wall_step) step = page.least_wall_step;
   page.monotonic += step;
   page.wall += step;
   page.cpu_time += step;

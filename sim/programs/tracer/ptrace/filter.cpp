@@ -35,7 +35,8 @@ void add_rule(std::vector<sock_filter>& code, const FilterRule& rule) {
                              BPF_JUMP(BPF_JMP | BPF_JGT | BPF_K, test.high - test.low,
                                       to_next_rule(++done), 0)});
   }
-  code.push_back(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW));
+  const unsigned action = rule.is_reported ? SECCOMP_RET_TRACE | 1 : SECCOMP_RET_ALLOW;
+  code.push_back(BPF_STMT(BPF_RET | BPF_K, action));
 }
 
 void allow_calls_of_shortcuts(std::vector<sock_filter>& code) {

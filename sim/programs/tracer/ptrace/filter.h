@@ -28,6 +28,7 @@ constexpr ArgumentTest is_not(unsigned index, std::uint32_t value) {
 struct FilterRule {
   long call = 0;
   std::vector<ArgumentTest> tests = {};
+  bool is_reported = false;  // The call does stop, but only so that its thread can be held.
 };
 
 std::vector<sock_filter> make_filter(std::span<const FilterRule> rules);

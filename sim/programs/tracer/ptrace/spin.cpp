@@ -4,9 +4,9 @@
 #include <string_view>
 
 #include "sim/base/hash.h"
-#include "sim/programs/tracer/ptrace/memory.h"
 #include "sim/programs/tracer/ptrace/process_files.h"
 #include "sim/programs/tracer/ptrace/registers.h"
+#include "sim/programs/tracer/ptrace/stepper.h"
 #include "sim/programs/tracer/ptrace/thread_state.h"
 
 namespace seedbed::tracer {
@@ -15,38 +15,6 @@ namespace {
 
 constexpr std::size_t kLongestCycle = 500;  // In instructions.
 constexpr std::uint64_t kTrapFlag = 0x100, kResumeFlag = 0x10000;
-constexpr std::uint64_t kTrapSignal = std::uint64_t{1} << (SIGTRAP - 1);
-
-/// Whether the instruction does the same in a single step as without one. Only those differ that
-/// store or load the trap flag, which includes each entry into the kernel, or that delay its trap.
-bool is_safe_to_step(std::string_view code) {
-  constexpr std::string_view kPrefixes =
-      "\x26\x2e\x36\x3e\x64\x65\x66\x67\xf0\xf2\xf3"
-      "@ABCDEFGHIJKLMNO";  // These are the REX prefixes.
-  constexpr std::string_view kUnsafe[] = {
-      "\x9c",     "\x9d",     "\xcf",  // pushf, popf and iret
-      "\xcc",     "\xcd",     "\xf1",  // int3, int and int1
-      "\x0f\x05", "\x0f\x34", "\x8e",  // syscall, sysenter, and mov to a segment register
-      "\xc7\xf8", "\xd5",              // xbegin, and the prefix REX2, which could hide any of these
-  };
-  code.remove_prefix(std::min(code.find_first_not_of(kPrefixes), code.size()));
-  return !code.empty() &&
-         std::ranges::none_of(kUnsafe, [&](auto opcode) { return code.starts_with(opcode); });
-}
-
-/// A step raises SIGTRAP, and the kernel would reset the handler of a blocked one.
-class TrapUnblocked {
- public:
-  explicit TrapUnblocked(pid_t thread) : thread_(thread), mask_(set_signal_mask(thread, 0)) {
-    set_signal_mask(thread, mask_ & ~kTrapSignal);
-  }
-  TrapUnblocked(const TrapUnblocked&) = delete;
-  ~TrapUnblocked() { set_signal_mask(thread_, mask_); }
-
- private:
-  pid_t thread_;
-  std::uint64_t mask_;
-};
 
 }  // namespace
 
@@ -94,13 +62,10 @@ bool Spin::follows(const std::vector<State>& states, std::size_t steps) {
 
 /// Returns false unless the thread has executed one instruction.
 bool Spin::step() {
-  constexpr std::string_view kPause = "\xf3\x90";
   const pid_t thread = tracee_->id();
-  char bytes[15];  // No instruction is longer.
-  const std::string_view code(bytes,
-                              read_memory(thread, get_registers(thread).rip, bytes, sizeof bytes));
-  if (!is_safe_to_step(code)) return false;
-  has_paused_ |= code.starts_with(kPause);
+  const Instruction next = instruction_at(thread, get_registers(thread).rip);
+  if (!next.is_safe) return false;
+  has_paused_ |= next.is_pause;
   ptrace(PTRACE_SINGLESTEP, thread, nullptr, nullptr);
   const Stop stop = tracee_->wait();
   const int cause = stop.signal == SIGTRAP ? tracee_->signal_info().si_code : 0;

@@ -20,11 +20,11 @@ using seedbed::tracer::raw_call;
 
 /// Returns null if the tracer must handle this read. One thread of a node runs at a time, so this
 /// needs no lock.
-__attribute__((always_inline)) inline const ClockPage* read_page() {
+__attribute__((always_inline)) inline const ClockPage* read_page(bool is_wall) {
   // NOLINTNEXTLINE(performance-no-int-to-ptr): the tracer maps the page at this address.
   auto* page = reinterpret_cast<ClockPage*>(seedbed::tracer::kPageAddress);
   if (page->monotonic >= page->limit) return nullptr;
-  count_read(*page);
+  count_read(*page, is_wall);
   return page;
 }
 
@@ -32,7 +32,8 @@ __attribute__((always_inline)) inline const ClockPage* read_page() {
 
 STUB int seedbed_clock_gettime(int clock, timespec* out) {
   const ClockKind kind = kind_of_clock(clock);
-  const ClockPage* page = kind == ClockKind::kInvalid ? nullptr : read_page();
+  const ClockPage* page =
+      kind == ClockKind::kInvalid ? nullptr : read_page(kind == ClockKind::kWall);
   if (page == nullptr) return static_cast<int>(raw_call(SYS_clock_gettime, clock, out));
   const std::int64_t ns = time_of(*page, kind);
   out->tv_sec = ns / 1'000'000'000;
@@ -41,7 +42,7 @@ STUB int seedbed_clock_gettime(int clock, timespec* out) {
 }
 
 STUB int seedbed_gettimeofday(timeval* out, void* zone) {
-  const ClockPage* page = read_page();
+  const ClockPage* page = read_page(true);
   if (page == nullptr) return static_cast<int>(raw_call(SYS_gettimeofday, out, zone));
   if (out != nullptr) {
     out->tv_sec = page->wall / 1'000'000'000;
@@ -51,7 +52,7 @@ STUB int seedbed_gettimeofday(timeval* out, void* zone) {
 }
 
 STUB long seedbed_time(long* out) {
-  const ClockPage* page = read_page();
+  const ClockPage* page = read_page(false);
   if (page == nullptr) return raw_call(SYS_time, out, 0);
   const long seconds = page->wall / 1'000'000'000;
   if (out != nullptr) *out = seconds;

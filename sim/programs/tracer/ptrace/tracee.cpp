@@ -38,6 +38,12 @@ Stop Tracee::wait() const {
 
 Tracee::Frame Tracee::frame_of_call() const { return {entry_.rip, entry_.rsp, entry_.rbp}; }
 
+bool Tracee::is_reported_call() const {
+  unsigned long data = 0;
+  ptrace(PTRACE_GETEVENTMSG, id_, nullptr, &data);
+  return data != 0;
+}
+
 Call Tracee::begin_call() {
   const Registers& r = entry_ = get_registers(id_);
   has_executed_ = false;

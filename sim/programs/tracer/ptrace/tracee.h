@@ -42,6 +42,7 @@ struct Stop {
   };
   Kind kind = kOther;
   int signal = 0;
+  bool is_reported = false;  // The call has no handler; see FilterRule.
 };
 
 /// Thrown by every function that waits for a thread, if that has exited.
@@ -67,6 +68,7 @@ class Tracee {
 
   /// Removes an interrupt that came too late to stop the thread, and would shorten this call.
   void cancel_interrupt();
+  bool is_reported_call() const;
   Call begin_call();
   struct Frame {
     std::uint64_t next_instruction, stack_pointer, frame_pointer;
@@ -79,6 +81,8 @@ class Tracee {
   /// Lets the kernel execute this call in place of the program's own, when the thread resumes. The
   /// changed arguments stay in the registers.
   void pass(const Call& call);
+  /// Executes the call that the kernel would execute when the thread resumes.
+  std::int64_t run_to_end_of_call() const;
 
   // --- At other stops.
 
@@ -92,7 +96,6 @@ class Tracee {
   bool emulate_counter(int signal, const std::function<std::uint64_t()>& ticks) const;
 
  private:
-  std::int64_t run_to_end_of_call() const;
   void rewind();
 
   pid_t id_;

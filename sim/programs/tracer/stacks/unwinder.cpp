@@ -58,11 +58,12 @@ class Unwinder::Module {
         stem_(std::move(stem)) {}
 
   /// Returns null for a file at which stacks end.
-  static std::shared_ptr<Module> of(const std::string& path) {
+  static std::shared_ptr<Module> of(const std::string& path, bool enters_interpreters) {
     constexpr std::size_t kMostCached = 100;
     using Key = std::tuple<std::string, ino_t, off_t, std::int64_t, std::int64_t>;
     thread_local std::map<Key, std::shared_ptr<Module>> cache;
-    if (!path.starts_with('/') || is_interpreter(stem_of_module(path))) return nullptr;
+    if (!path.starts_with('/') || (!enters_interpreters && is_interpreter(stem_of_module(path))))
+      return nullptr;
     const os::Descriptor file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
     struct stat its = {};
     if (fstat(*file, &its) != 0) return nullptr;
@@ -105,6 +106,13 @@ class Unwinder::Module {
     return entry->second;
   }
 
+  std::string describe(std::uint64_t offset, Detail detail) {
+    if (detail == Detail::kOffsets) return frame_at(offset).text;
+    const std::string& source = source_at(offset);
+    if (detail == Detail::kSources || source.ends_with(')')) return source;
+    return source.empty() ? frame_at(offset).text : fmt::format("{} ({})", source, stem_);
+  }
+
  private:
   std::shared_ptr<char> mapping_;
   Symbols symbols_;
@@ -139,16 +147,20 @@ std::string Unwinder::stack_of(const Tracee& thread) {
 }
 
 std::vector<std::string> Unwinder::frames_of(pid_t thread, Tracee::Frame innermost) {
-  return walk(thread, innermost, false);
+  return walk(thread, innermost, Detail::kOffsets);
 }
 
 std::vector<std::string> Unwinder::sources_of(pid_t thread, Tracee::Frame innermost) {
-  std::vector<std::string> frames = walk(thread, innermost, true);
+  std::vector<std::string> frames = walk(thread, innermost, Detail::kSources);
   std::erase(frames, "");
   return frames;
 }
 
-std::vector<std::string> Unwinder::walk(pid_t thread, Tracee::Frame innermost, bool wants_sources) {
+std::vector<std::string> Unwinder::places_of(pid_t thread, Tracee::Frame innermost) {
+  return Unwinder().walk(thread, innermost, Detail::kPlaces);
+}
+
+std::vector<std::string> Unwinder::walk(pid_t thread, Tracee::Frame innermost, Detail detail) {
   constexpr int kMostFrames = 20;
   auto [address, stack_pointer, frame_pointer] = innermost;
   StackWords words(thread);
@@ -156,11 +168,13 @@ std::vector<std::string> Unwinder::walk(pid_t thread, Tracee::Frame innermost, b
   for (int depth = 0; depth < kMostFrames; ++depth) {
     Code* const code = code_at(thread, address);
     if (code == nullptr) break;
-    if (!code->path.empty()) code->module = Module::of(std::exchange(code->path, {}));
+    if (!code->path.empty())
+      code->module = Module::of(std::exchange(code->path, {}), detail == Detail::kPlaces);
+    if (!code->module && detail == Detail::kPlaces) frames.emplace_back("generated code");
     if (!code->module) break;
     const std::uint64_t offset = address - code->start + code->offset;
     const auto& [name, rule] = code->module->frame_at(offset);
-    if (!name.empty()) frames.push_back(wants_sources ? code->module->source_at(offset) : name);
+    if (!name.empty()) frames.push_back(code->module->describe(offset, detail));
     if (!rule) break;
     const std::uint64_t end =
         (rule->uses_frame_pointer ? frame_pointer : stack_pointer) + rule->size;

@@ -22,8 +22,12 @@ class Unwinder {
   std::vector<std::string> frames_of(pid_t thread, Tracee::Frame innermost);
   /// Returns those that have a name, with their line if it is known: "append (log.c:12)".
   std::vector<std::string> sources_of(pid_t thread, Tracee::Frame innermost);
+  /// Returns the best description of each frame: its source, its name and file, or its offset. This
+  /// includes the frames of an interpreter.
+  static std::vector<std::string> places_of(pid_t thread, Tracee::Frame innermost);
 
  private:
+  enum class Detail : std::uint8_t { kOffsets, kSources, kPlaces };
   class Module;
   struct Code {
     std::uint64_t start = 0, offset = 0;
@@ -31,7 +35,7 @@ class Unwinder {
     std::shared_ptr<Module> module = {};  // It is opened when a stack first leads into it.
   };
 
-  std::vector<std::string> walk(pid_t thread, Tracee::Frame innermost, bool wants_sources);
+  std::vector<std::string> walk(pid_t thread, Tracee::Frame innermost, Detail detail);
   /// Returns null if the address is in no executable mapping.
   Code* code_at(pid_t thread, std::uint64_t address);
 

@@ -8,6 +8,7 @@
 #include <sys/uio.h>
 
 #include "sim/programs/tracer/ptrace/process_files.h"
+#include "sim/programs/tracer/syscalls/fresh_memory.h"
 #include "sim/programs/tracer/syscalls/node_path.h"
 #include "sim/programs/tracer/syscalls/observed_call.h"
 
@@ -95,8 +96,9 @@ SyscallResult write_to_disk(Task& task, int descriptor, const DiskWrite& write,
 }
 
 /// Only shared mappings stop.
-SyscallResult sys_mmap(Task& task, UserPtr<std::byte>, std::size_t, Flags protection, Flags flags,
-                       int descriptor) {
+SyscallResult sys_mmap(Task& task, UserPtr<std::byte>, std::size_t size, Flags protection,
+                       Flags flags, int descriptor) {
+  if ((flags & MAP_SHARED) == 0) return map_fresh_memory(task, size, protection, flags);
   if ((flags & MAP_ANONYMOUS) != 0 || !is_writable_data(task, descriptor)) return Native{};
   UndoLog& disk = disk_of(task, descriptor);
   const std::uint64_t inode = task.file(descriptor)->inode;

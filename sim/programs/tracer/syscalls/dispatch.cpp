@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/programs/tracer/kernel/spawn.h"
+#include "sim/programs/tracer/syscalls/fresh_memory.h"
 #include "sim/programs/tracer/syscalls/go_runtime.h"
 #include "sim/programs/tracer/syscalls/inotify.h"
 #include "sim/programs/tracer/syscalls/moved_files.h"
@@ -65,13 +66,18 @@ std::vector<FilterRule> filter_rules(const ProgramOptions& options) {
   std::vector<FilterRule> rules = go::filter_rules(options);
   const bool is_observed =
       options.machine != nullptr && options.machine->disk().observer != nullptr;
+  const std::size_t of_go = rules.size();
   for (const Syscall& row : syscall_table()) {
     if (is_observed && row.number == SYS_mremap) continue;
     if (is_observed && row.number == SYS_mprotect)
       rules.push_back({row.number, {lacks_bits(2, PROT_WRITE)}});
     else if (row.treatment == Treatment::kNative) rules.push_back({row.number});
     if (row.is_native_if) rules.push_back({row.number, {*row.is_native_if}});
+    if (row.number == SYS_mmap && options.charges_computing)
+      rules.back().tests.push_back(is_between(1, 0, kChargedMapping - 1));
   }
+  for (FilterRule& rule : std::span(rules).subspan(of_go))
+    rule.is_reported = options.holds.needs_all_calls();
   return rules;
 }
 

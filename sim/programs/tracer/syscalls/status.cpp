@@ -81,6 +81,10 @@ void disguise_host_file(const Task& task, struct stat& status, const std::string
   } else if (is_mounted && !may_change && !is_in_image && !path.contains("/lib/python")) {
     status.st_mtim = time_in_project(status, path);
   }
+  // Later times keep their order, within the last second before the run.
+  const std::int64_t last = machine.options().epoch - 1;
+  if (machine.options().callers_home && status.st_mtim.tv_sec >= last)
+    status.st_mtim = {last, std::min<long>(status.st_mtim.tv_sec - last, os::kSecond - 1)};
   status.st_atim = status.st_ctim = status.st_mtim;
   status.st_blksize = 4096;
   status.st_blocks = (status.st_size + 4095) / 4096 * 8;

@@ -60,13 +60,13 @@ SyscallResult sys_clock_gettime(Task& task, int clock, UserPtr<timespec> out) {
   const ClockKind kind = kind_of_clock(clock);
   if (kind == ClockKind::kInvalid) return Errno{EINVAL};
   NodeClocks& clocks = task.clocks();
-  clocks.count_read();
+  clocks.count_read(kind == ClockKind::kWall);
   task.write(out, os::to_timespec(time_of(clocks.page(), kind)));
   return 0;
 }
 
 SyscallResult sys_gettimeofday(Task& task, UserPtr<timeval> out, UserPtr<struct timezone> zone) {
-  task.clocks().count_read();
+  task.clocks().count_read(/*is_wall=*/true);
   task.write_if_set(out, os::to_timeval(task.clocks().wall()));
   task.write_if_set(zone, {});
   return 0;

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "sim/report/gap_report.h"
@@ -154,7 +155,9 @@ std::string group_text(const SweepReport& report, const FailureGroup& group) {
   // The parameters of real servers are Seedbed's own, and say nothing about their failure.
   const bool is_model = report.summary->servers(group.cheapest.job.scenario).empty();
   const std::string changed = is_model ? shown(changed_parameters(group.cheapest.settings)) : "";
-  const std::string message = group.cheapest.message + (changed.empty() ? "" : "\n  ") + changed;
+  std::string message = group.cheapest.message + (changed.empty() ? "" : "\n  ") + changed;
+  for (const std::string& line : group.lines | std::views::take(kMostLinesOfGroup))
+    message += "\n  a line like: " + line;
   return fmt::format("{}\n  {}\n{}\n  {}\n", group_title(group), where,
                      wrapped("  " + message, screen_width(result_stream())),
                      styled(Style::kDim, command_of(report, group.cheapest)));

@@ -8,6 +8,8 @@
 
 namespace seedbed::cli {
 
+inline constexpr std::size_t kMostLinesOfGroup = 4;  // Of those that set a failure apart.
+
 /// Its check, its fingerprint, its number of seeds and its status, without a line break.
 std::string group_title(const FailureGroup& group);
 /// One failure signature, ending with the command that replays it.

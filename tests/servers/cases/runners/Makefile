@@ -1,0 +1,4 @@
+NODE ?= true
+
+test:
+	$(NODE)

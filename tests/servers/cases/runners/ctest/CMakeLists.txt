@@ -1,0 +1,8 @@
+cmake_minimum_required(VERSION 4.4)
+project(pool CXX)
+find_package(GTest REQUIRED)
+include(GoogleTest)
+enable_testing()
+add_executable(pool_test pool.cc)
+target_link_libraries(pool_test GTest::gtest_main)
+gtest_discover_tests(pool_test PROPERTIES ENVIRONMENT SIZE=2)
