@@ -116,7 +116,8 @@ int sweep_test(const TestOptions& given) {
   if (!options.json) screen.emplace(options.variables, options.verbose);
   const int code = sweep_and_report(
       options, options, [&](const SweepReport& report) { return screen.value()(report, pilot); });
-  if (code == 0 && given.file.empty() && given.out.empty()) {
+  const bool is_named_elsewhere = given.json || !(given.file + given.out + given.report).empty();
+  if (code == 0 && !is_named_elsewhere) {
     fs::remove(options.files[0]);
     if (is_new) fs::remove_all(copy.parent_path());
   }
