@@ -43,6 +43,12 @@ RunDetails details_of(const Result& result) {
   for (const CheckResult& check : result.checks) {
     details.is_overload |= std::ranges::contains(check.violations, detail::Liveness::kMetastable,
                                                  &Violation::liveness);
+    for (const Violation& violation : check.violations) {
+      if (!violation.shape.contains('\n')) continue;
+      Violation symptom = violation;
+      symptom.shape.resize(symptom.shape.find('\n'));
+      details.symptoms[violation.fingerprint()] = symptom.fingerprint();
+    }
   }
   for (const ServerStatus& server : result.servers) {
     const bool is_down = !server.is_running && !server.is_removed && !server.has_completed;
@@ -124,6 +130,8 @@ std::string record_of(const RunDetails& details) {
   if (details.is_overload) record += "overload\n";
   if (details.longest_hold > Duration{})
     record += fmt::format("longest_hold {}\n", details.longest_hold.count());
+  for (const auto& [print, symptom] : details.symptoms)
+    record += fmt::format("symptom {} {}\n", print, symptom);
   for (const std::string& line : details.lines) record += "line " + one_line(line) + '\n';
   for (const auto entry : details.applied_entries) record += fmt::format("applied {}\n", entry);
   for (const auto entry : details.idle_entries) record += fmt::format("idle {}\n", entry);
@@ -169,6 +177,7 @@ RunDetails parse_details(std::string_view record) {
     details.is_overload |= key == "overload";
     if (std::int64_t length = 0; key == "longest_hold" && in >> length)
       details.longest_hold = Duration(length);
+    if (key == "symptom" && in >> entry) in >> details.symptoms[entry];
     if (key == "line") std::getline(in.ignore(), details.lines.emplace_back());
     if (key == "after") in >> details.after;
     if (key == "tiny_worlds") in >> details.tiny_worlds;

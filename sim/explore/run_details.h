@@ -62,7 +62,10 @@ struct RunDetails {
   /// If one of them has failed, this is its seed, and the rest of the row describes its run.
   std::optional<std::uint64_t> tiny_seed;
   std::string after;  // The value of --after that repeats a failure which needs earlier runs.
-  bool is_overload = false;        // A failure ends at a lower load.
+  bool is_overload = false;  // A failure ends at a lower load.
+  /// For each fingerprint that includes a cause, the one of its symptom alone. The cause is what
+  /// follows the first line of a violation's shape.
+  std::map<std::uint64_t, std::uint64_t> symptoms;
   std::vector<std::string> lines;  // The distinct ones that a test has printed, without numbers.
   Duration longest_hold;           // That of a test's threads.
 

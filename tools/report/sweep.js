@@ -186,6 +186,9 @@ function failure(group, i) {
     ),
     command(cheapest.command, "Replay:"),
     command(more.shrink, "Shrink:"),
+    group.experiments
+      .filter((other) => other.command !== cheapest.command)
+      .map((other) => command(other.command, `Also in ${other.name}:`)),
     cheapest.like_command && command(cheapest.like_command, "More seeds:"),
     place,
     more.drawn && drawn(more.drawn),

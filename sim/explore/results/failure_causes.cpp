@@ -38,7 +38,23 @@ bool has_cause_of(const Variant& first, const Variant& other, std::size_t common
 
 }  // namespace
 
+std::map<std::string, RunRow> failed_experiments(const RunRow& row) {
+  std::map<std::string, RunRow> all;
+  for (const ExperimentRecord& record : row.details.outcomes) {
+    if (record.outcome == ExperimentRecord::Outcome::kFailed && !record.trigger.empty())
+      all.emplace(fmt::format("{}: {}", record.trigger, record.fault), row);
+  }
+  return all;
+}
+
 void absorb(FailureGroup& group, FailureGroup other) {
+  constexpr std::size_t kMostExperiments = 10;
+  for (const auto& [name, row] : other.experiments) {
+    RunRow& first = group.experiments.try_emplace(name, row).first->second;
+    if (row.job < first.job) first = row;
+  }
+  while (group.experiments.size() > kMostExperiments)
+    group.experiments.erase(std::prev(group.experiments.end()));
   if (group.count == 0 || cost_of(other) < cost_of(group))
     group.cheapest = std::move(other.cheapest);
   group.count += other.count;

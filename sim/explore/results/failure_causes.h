@@ -12,6 +12,9 @@
 
 namespace seedbed {
 
+/// Returns the entries of FailureGroup::experiments for one run.
+std::map<std::string, RunRow> failed_experiments(const RunRow& row);
+
 /// Adds the runs of `other`.
 void absorb(FailureGroup& group, FailureGroup other);
 

@@ -39,8 +39,14 @@ void SweepSummary::add_experiments(std::uint32_t scenario,
   }
 }
 
+bool SweptScenario::accepts(const RunRow& row, std::uint64_t fingerprint) const {
+  const auto symptom = row.details.symptoms.find(fingerprint);
+  return journal.accepted.contains(fingerprint) ||
+         (symptom != row.details.symptoms.end() && journal.accepted.contains(symptom->second));
+}
+
 bool SweptScenario::accepts(const RunRow& row) const {
-  const auto is_named = [this](std::uint64_t print) { return journal.accepted.contains(print); };
+  const auto is_named = [&](std::uint64_t print) { return accepts(row, print); };
   return row.ending == Ending::kFail && row.fingerprint && is_named(*row.fingerprint) &&
          std::ranges::all_of(row.details.later_failures, is_named, &LaterFailure::fingerprint);
 }
@@ -135,7 +141,8 @@ void SweepSummary::add(const RunRow& row) {
 void SweepSummary::add_to_group(const RunRow& row, bool is_later) {
   const StoredJournal& journal = scenarios_[row.job.scenario].journal;
   const std::uint64_t fingerprint = row.fingerprint.value_or(0);
-  const bool is_accepted = row.ending == Ending::kFail && journal.accepted.contains(fingerprint);
+  const bool is_accepted =
+      row.ending == Ending::kFail && scenarios_[row.job.scenario].accepts(row, fingerprint);
   std::uint64_t lines = 0;
   for (const std::string& line : row.details.lines) lines = hash_of(lines, hash_text(line));
   absorb(variants_[fingerprint][lines], {.parts = {{row.job.scenario, {1, row, is_later}}},
@@ -145,7 +152,8 @@ void SweepSummary::add_to_group(const RunRow& row, bool is_later) {
                                          .is_later = is_later,
                                          .is_known = journal.known.contains(fingerprint),
                                          .is_accepted = is_accepted,
-                                         .lines = {}});
+                                         .lines = {},
+                                         .experiments = failed_experiments(row)});
   groups_.reset();
 }
 

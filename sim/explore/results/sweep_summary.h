@@ -39,6 +39,8 @@ struct SweptScenario {
   StoredJournal journal = {};
   /// Whether the run has failed, but only in ways that the user has accepted.
   bool accepts(const RunRow& row) const;
+  /// Whether the user has accepted this failure of the run, or all that have its symptom.
+  bool accepts(const RunRow& row, std::uint64_t fingerprint) const;
   bool operator==(const SweptScenario&) const = default;
 };
 
@@ -66,6 +68,9 @@ struct FailureGroup {
   bool is_accepted = false;
   /// If other groups have its fingerprint, these lines of its output set it apart.
   std::vector<std::string> lines;
+  /// The first run in which each of a few experiments has failed, by its trigger and fault. One
+  /// symptom can have several causes.
+  std::map<std::string, RunRow> experiments;
 
   const RunRow& first() const { return parts.begin()->second.first; }
 };

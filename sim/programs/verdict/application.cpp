@@ -75,7 +75,8 @@ Found exited_service(const Case& c) {
   });
   if (service == nullptr) return std::nullopt;
   return Finding{about_server(c, *service, service->exit->text),
-                 "a server is not running at the end", service->exit->at, service->node};
+                 "a server is not running at the end" + service->exit->cause, service->exit->at,
+                 service->node};
 }
 
 Found service_not_restarted(const Case& c) {

@@ -24,8 +24,9 @@ struct Service {
 
   struct Exit {
     Time at;
-    bool is_final = false;  // No restart follows it.
-    std::string text;       // It completes "the server on n1 ...".
+    bool is_final = false;   // No restart follows it.
+    std::string text;        // It completes "the server on n1 ...".
+    std::string cause = {};  // It continues the shape of a violation, on a new line.
   };
   std::optional<Exit> exit = {};  // It has exited since its latest start, or keeps exiting.
 
@@ -36,6 +37,7 @@ struct Service {
     std::string details = {};  // The gaps that it has touched, and the end of its log.
     bool is_abort = false;
     bool has_bad_disk = false;  // Its disk was failing at that time, or its data was damaged.
+    std::string cause = {};     // As in Exit. It is empty if the log cannot tell.
   };
   std::vector<Death> fatal_signals = {};
   std::optional<Death> forbidden_exit = {};  // Its first exit that `with.exits` rules out.

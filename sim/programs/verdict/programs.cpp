@@ -22,7 +22,7 @@ Found crashed_server(const Case& c) {
          fmt::format("the server on {} {}{}{}", c.evidence.names(service.node), death.how,
                      has_signal ? "" : ", which only `with: { exits: allow }` permits",
                      death.details),
-         "a server " + death.how});
+         "a server " + death.how + death.cause});
   }
   if (finding.violations.empty()) return std::nullopt;
   std::ranges::stable_sort(finding.violations, {}, &Violation::at);

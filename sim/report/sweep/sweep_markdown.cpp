@@ -160,6 +160,11 @@ std::string page(const SweepReport& report, std::size_t most) {
                     first.fingerprint.value_or(0), grouped(group->count), first.job.seed,
                     group->cheapest.job.seed, markdown_cell(group->cheapest.message)));
     commands.push_back(shareable_command(report, command_of(report, group->cheapest)) + "\n");
+    for (const auto& [name, row] : group->experiments) {
+      if (row.job == group->cheapest.job) continue;
+      commands.push_back("# The same fingerprint, in another experiment:\n" +
+                         shareable_command(report, command_of(report, row)) + "\n");
+    }
   }
   if (!groups.empty()) {
     const std::string like = shareable_command(report, like_command(report, *summary.groups()[0]));

@@ -388,6 +388,9 @@ std::string sweep_json(const SweepReport& report) {
   for (const FailureGroup* group : report.summary->groups()) {
     const RunRow& first = group->first();
     const std::string like = like_command(report, *group);
+    Json experiments = Json::array();
+    for (const auto& [name, row] : group->experiments)
+      experiments.push_back({{"name", name}, {"command", command_of(report, row)}});
     json["failures"].push_back({{"scenario", scenario_of(report, first).name},
                                 {"seed", first.job.seed},
                                 {"check", first.check},
@@ -395,6 +398,7 @@ std::string sweep_json(const SweepReport& report) {
                                 {"message", first.message},
                                 {"count", group->count},
                                 {"lines", group->lines},
+                                {"experiments", experiments},
                                 {"verdict", name_of(first.ending)},
                                 {"expected", group->unexpected == 0},
                                 {"known", group->is_known},

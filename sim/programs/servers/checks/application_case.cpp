@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/programs/nodes/log.h"
 #include "sim/programs/servers/checks/audited.h"
 #include "sim/programs/servers/checks/cluster_checks.h"
 #include "sim/programs/servers/checks/request_operations.h"
@@ -85,6 +86,14 @@ const ServerExit* forbidden_exit_of(const Run& run, const ServerJournal& journal
   return found == exits.end() ? nullptr : &*found;
 }
 
+/// A program that gives up says why in its last line, or else before its backtrace.
+std::string cause_of(const ServerExit& end) {
+  if (end.log.empty()) return "\n";
+  const auto problem = std::ranges::find_last_if(end.log, nodes::reports_problem);
+  return fmt::format("\n{}\n{}", problem.empty() ? "" : nodes::shape_of_line(problem.front()),
+                     nodes::shape_of_line(end.log.back()));
+}
+
 verdict::Service service_of(const Run& run, const ServerJournal& journal,
                             const ServerStatus& server, const verdict::Evidence& evidence) {
   const ServerRecord& record = journal.of(server.node);
@@ -104,17 +113,23 @@ verdict::Service service_of(const Run& run, const ServerJournal& journal,
     return {end.at, end.how, gaps + quoted_log(end.log), end.is_abort,
             has_bad_disk(evidence.disturbances, server.node, end.at)};
   };
-  for (const ServerExit& end : record.fatal_signals) service.fatal_signals.push_back(death_of(end));
+  for (const ServerExit& end : record.fatal_signals) {
+    service.fatal_signals.push_back(death_of(end));
+    if (end.is_abort) service.fatal_signals.back().cause = cause_of(end);
+  }
   if (record.has_exited() || keeps_exiting(record, evidence)) {
     const ServerExit& last = record.exits.back();
     service.exit = {
         last.at, record.has_given_up,
         fmt::format("{}: it {} ({} of its {} starts ended in an exit){}{}",
                     record.has_exited() ? "is not running at the end" : "keeps exiting", last.how,
-                    record.exits.size(), record.starts, gaps, quoted_log(last.log))};
+                    record.exits.size(), record.starts, gaps, quoted_log(last.log)),
+        cause_of(last)};
   }
-  if (const ServerExit* exit = forbidden_exit_of(run, journal, service, evidence.disturbances))
+  if (const ServerExit* exit = forbidden_exit_of(run, journal, service, evidence.disturbances)) {
     service.forbidden_exit = death_of(*exit);
+    service.forbidden_exit->cause = cause_of(*exit);
+  }
   if (service.has_health_check && !record.pending_health_check.empty()) {
     const std::string state =
         record.is_ready

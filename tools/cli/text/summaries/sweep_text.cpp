@@ -50,6 +50,16 @@ std::string undecided_text(const SweepReport& report) {
   return text;
 }
 
+std::string other_experiments_text(const SweepReport& report, const FailureGroup& group) {
+  std::string text;
+  for (const auto& [name, row] : group.experiments) {
+    if (row.job == group.cheapest.job) continue;
+    text += wrapped(shown("  also in " + name + '\n'), screen_width(result_stream()));
+    text += fmt::format("  {}\n", styled(Style::kDim, command_of(report, row)));
+  }
+  return text;
+}
+
 /// Suggests --like for the first group, if that is an unexpected failure.
 std::string like_text(const SweepReport& report) {
   const std::vector<const FailureGroup*> groups = report.summary->groups();
@@ -158,6 +168,7 @@ std::string group_text(const SweepReport& report, const FailureGroup& group) {
   std::string message = group.cheapest.message + (changed.empty() ? "" : "\n  ") + changed;
   for (const std::string& line : group.lines | std::views::take(kMostLinesOfGroup))
     message += "\n  a line like: " + line;
+  if (group.experiments.size() > 1) where += "; several experiments (see --verbose)";
   return fmt::format("{}\n  {}\n{}\n  {}\n", group_title(group), where,
                      wrapped("  " + message, screen_width(result_stream())),
                      styled(Style::kDim, command_of(report, group.cheapest)));
@@ -235,7 +246,8 @@ std::string totals_text(const SweepReport& report) {
 std::string sweep_text(const SweepReport& report) {
   const SweepSummary& summary = *report.summary;
   std::string text;
-  for (const FailureGroup* group : summary.groups()) text += group_text(report, *group) + '\n';
+  for (const FailureGroup* group : summary.groups())
+    text += group_text(report, *group) + other_experiments_text(report, *group) + '\n';
   text += like_text(report) + open_seeds_text(report) + scenario_lines(report, true);
   text += wrapped(shown(checks_text(summary.checks())), screen_width(result_stream()));
   text += server_lines(summary) + gap_section(summary.gaps()) + gaps_text(report);
