@@ -9,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/base/ascii.h"
 #include "sim/base/assert.h"
 
 namespace seedbed {
@@ -26,11 +27,13 @@ auto cost_of(const FailureGroup& group) {
 struct Variant {
   const FailureGroup* runs = nullptr;
   std::set<std::string_view> lines;  // The telling ones.
+  std::string_view title = {};       // The first of them that speaks of a failure, if any.
 };
 
 /// Without telling lines, a variant is described by the `common` ones, which all have printed.
 bool has_cause_of(const Variant& first, const Variant& other, std::size_t common) {
   if (first.lines.empty()) return other.lines.size() <= common;
+  if (!first.title.empty() && !other.lines.contains(first.title)) return false;
   const auto shared = std::ranges::count_if(
       first.lines, [&](std::string_view line) { return other.lines.contains(line); });
   return 2 * shared >= std::ssize(first.lines);
@@ -89,8 +92,14 @@ std::vector<FailureGroup> groups_by_cause(const std::map<std::uint64_t, FailureG
     }
   }
   std::size_t common = 0;
-  for (Variant& variant : all)
+  for (Variant& variant : all) {
     common = std::erase_if(variant.lines, [&](auto line) { return printers[line] == all.size(); });
+    const std::vector<std::string>& printed = variant.runs->cheapest.details.lines;
+    const auto title = std::ranges::find_if(printed, [&](const std::string& line) {
+      return variant.lines.contains(line) && in_lower_case(line).contains("fail");
+    });
+    if (title != printed.end()) variant.title = *title;
+  }
   std::ranges::sort(all, {}, [](const Variant& variant) {
     return std::pair(variant.lines.size(), cost_of(*variant.runs));
   });

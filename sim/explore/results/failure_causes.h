@@ -24,7 +24,8 @@ std::string lines_remark(const FailureGroup& group);
 /// The runs of each variant have printed the same lines.
 ///
 /// A line is telling unless it is `usual`, or all variants have it. The variant with the fewest of
-/// those begins a group, which every other one joins that has at least half of them.
+/// those begins a group, which every other one joins that has at least half of them, and the first
+/// one that speaks of a failure. Different tests often share most lines of their logs.
 std::vector<FailureGroup> groups_by_cause(const std::map<std::uint64_t, FailureGroup>& variants,
                                           const std::set<std::string>& usual);
 

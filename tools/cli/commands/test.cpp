@@ -21,6 +21,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr std::uint64_t kQuietSeed = 32;  // By default, its multiples have no holds.
+
 struct TestOptions : SweepOptions, ResultOptions {
   std::vector<std::string> command, variables;
   std::string file;  // For the scenario.
@@ -66,8 +68,9 @@ std::string path_of_scenario(const TestOptions& options, const TestScenario& sce
   return folder_of_tests() / fmt::format("{:08x}.yaml", hash >> 32);
 }
 
-/// Writes the scenario, after a run without holds that measures the test. Returns that run. If it
-/// fails, the failure needs no holds, and the scenario has none.
+/// Writes the scenario, after a run without holds that measures the test. Returns that run. The
+/// sweep must not miss its failure, so the scenario then has no holds, unless that run is a part of
+/// it.
 std::optional<TestRun> prepare_scenario(const TestOptions& options, const TestScenario& scenario) {
   const std::string& path = options.files[0];
   const bool is_kept = (options.resume || !options.shard.empty()) && fs::exists(path);
@@ -82,11 +85,15 @@ std::optional<TestRun> prepare_scenario(const TestOptions& options, const TestSc
   ScenarioOptions of_pilot = options.scenario;
   of_pilot.file = os::new_name("test.yaml");
   write(of_pilot.file, scenario.without_holds());
+  const SeedRange seeds = seeds_of(options);
+  const std::uint64_t to_quiet_seed = (kQuietSeed - seeds.first % kQuietSeed) % kQuietSeed;
+  const bool is_part = options.keeps_going && options.scenario.settings.empty() &&
+                       to_quiet_seed <= seeds.last - seeds.first;
   std::optional<TestRun> pilot =
-      run_test(of_pilot, seeds_of(options).first,
+      run_test(of_pilot, seeds.first + (is_part ? to_quiet_seed : 0),
                options.budget.empty() ? std::nullopt : duration_of(options.budget, "--budget"));
   if (is_kept) return pilot;
-  write(path, pilot && pilot->verdict == Verdict::kFail
+  write(path, pilot && pilot->verdict == Verdict::kFail && !is_part
                   ? scenario.without_holds()
                   : scenario.with_holds(pilot ? pilot->calls : tracer::CallCounts{}));
   return pilot;
@@ -110,7 +117,7 @@ int sweep_test(const TestOptions& given) {
   options.until_failure = !options.keeps_going;
   if (options.seeds.empty() && options.budget.empty()) options.seeds = "1..100";
   if (given.seeds.empty() && std::ranges::any_of(options.command, lists_tests))
-    options.seeds = "32..32";  // This one has no holds.
+    options.seeds = fmt::format("{0}..{0}", kQuietSeed);
   const std::optional<TestRun> pilot = prepare_scenario(options, scenario);
   std::optional<TestScreen> screen;
   if (!options.json) screen.emplace(options.variables, options.verbose);
