@@ -14,6 +14,7 @@
 namespace seedbed {
 
 struct Draft;
+struct Scenario;
 
 namespace detail {
 
