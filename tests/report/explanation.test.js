@@ -26,7 +26,7 @@ test("a field that never changed is named, with the message that is missing", as
   const page = await openReport(t, "run scenarios/chord/mutants/never-notifies.yaml");
   assert.match(await page.text(".cause"), /no step has changed predecessor.*no server has received .*Notify/);
   assert.match(await page.text(".story .suspect"), /State from/);
-  assert.doesNotMatch(await page.text(".story"), /(FixFingers|Replicate|CheckPredecessor)Timer/);
+  assert.doesNotMatch(await page.text(".story"), /(FixFingers|Replicate)Timer/);
   assert.match(await selected(page), /^State on n\d.*most likely went wrong/s);
 });
 

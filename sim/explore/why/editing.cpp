@@ -5,7 +5,10 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
+
+#include "sim/base/ascii.h"
 
 namespace seedbed::detail {
 
@@ -43,6 +46,14 @@ std::string excerpt_of(std::string text, const Focus& focus) {
   return text;
 }
 
+/// Whether a word of a name such as "CheckPredecessorTimer" is a field of the violation.
+bool names_field(std::string_view name, const Focus& focus) {
+  const auto continues_word = [](char, char next) { return next < 'A' || next > 'Z'; };
+  return std::ranges::any_of(name | std::views::chunk_by(continues_word), [&](const auto& word) {
+    return focus.is_about(in_lower_case(std::string(word.begin(), word.end())));
+  });
+}
+
 /// A timer is routine if it fires often, concerns no subject, and sends no message of the story.
 void remove_routine_timers(const Record& record, const Focus& focus,
                            std::vector<StoryLine>& story) {
@@ -65,7 +76,7 @@ void remove_routine_timers(const Record& record, const Focus& focus,
     const Record::Handler& step = record.handlers()[h];
     return line.reason >= StoryLine::Reason::kLed && fired[short_name(step)] >= kOften &&
            !causes.contains(h) && focus.operation_of(h) == nullptr && !focus.mentions(step.text) &&
-           std::ranges::none_of(line.changes, matters);
+           !names_field(short_name(step), focus) && std::ranges::none_of(line.changes, matters);
   });
 }
 
