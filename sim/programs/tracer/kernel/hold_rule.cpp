@@ -4,7 +4,7 @@ namespace seedbed::tracer {
 
 namespace {
 
-/// An interpreter that runs so many instructions without a call is probably in a loop.
+/// An interpreter that runs this many instructions without a call is probably in a loop.
 constexpr std::uint64_t kTimeSlice = 20'000;
 
 }  // namespace

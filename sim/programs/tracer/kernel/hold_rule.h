@@ -40,7 +40,7 @@ class HoldRule {
     int thread = 0;
     std::uint64_t longest = 0;  // The most instructions between two drawn holds.
     std::uint64_t steps = 0, from = 0, until = 0;
-    std::uint64_t atomics = 0;  // If it is positive, the last of so many ends the stretch earlier.
+    std::uint64_t atomics = 0;  // If positive, the stretch ends before this atomic instruction.
 
     /// Counts the next instruction if it is atomic, and returns whether the hold precedes it.
     bool ends_before(bool is_atomic) {
