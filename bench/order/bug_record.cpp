@@ -35,7 +35,7 @@ BugRecord::BugRecord(std::filesystem::path path) : file(std::move(path)) {
     const RecordedBoot& boot = boots.emplace_back(
         RecordedBoot{line.at("seed"), line.at("schedule"), line.at("cpu_ms"), line.at("checks"),
                      decode_experiments(line.at("experiments").get<std::string>())});
-    if (boot.cpu_ms.size() != 1 + (boot.is_schedule ? 0 : boot.experiments.size()))
+    if (boot.cpu_ms.size() != 1 + boot.experiments.size())
       throw host::BadInput(file.string() + ": each experiment must have its CPU time");
   }
 }

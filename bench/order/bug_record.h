@@ -16,7 +16,7 @@ namespace seedbed::bench {
 
 struct RecordedBoot {
   std::uint64_t seed = 0;
-  bool is_schedule = false;  // It had a random schedule, and only proposes its experiments.
+  bool is_schedule = false;  // It had a random schedule instead of experiments.
   /// The time of the boot and then of each experiment. A random schedule has only its total.
   std::vector<std::int64_t> cpu_ms;
   std::set<std::string> failed_checks;

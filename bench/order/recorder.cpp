@@ -21,7 +21,7 @@ namespace {
 using Hand = detail::ExperimentJournal::Hand;
 using Outcome = ExperimentRecord::Outcome;
 
-enum class Stratum : std::uint8_t { kRelevant, kOthers, kSchedules };
+enum class Stratum : std::uint8_t { kRelevant, kOthers, kWalks, kSchedules };
 
 std::int64_t cpu_us_of(int who) {
   rusage usage = {};
@@ -71,7 +71,7 @@ class Recorder {
           boot.is_schedule ? Stratum::kSchedules : stratum_of(boot.experiments.at(0));
       spent[stratum] += sum_of(boot.cpu_ms) * (boot.is_schedule ? 3 : 1);
     }
-    Stratum strata[] = {Stratum::kRelevant, Stratum::kOthers, Stratum::kSchedules};
+    Stratum strata[] = {Stratum::kRelevant, Stratum::kOthers, Stratum::kWalks, Stratum::kSchedules};
     std::ranges::stable_sort(strata, {}, [&](Stratum stratum) { return spent[stratum]; });
     for (const Stratum stratum : strata) {
       const auto hand = stratum == Stratum::kSchedules ? schedule(seed) : sample(stratum, seed);
@@ -86,6 +86,7 @@ class Recorder {
 
  private:
   Stratum stratum_of(const ExperimentRecord& experiment) const {
+    if (experiment.fault.starts_with("walk")) return Stratum::kWalks;
     return bug_.is_relevant(experiment) ? Stratum::kRelevant : Stratum::kOthers;
   }
 

@@ -69,7 +69,7 @@ Replay::Boot Replay::draw_boot(const std::vector<ExperimentRecord>& experiments,
   const auto& recorded = experiments.empty() ? schedules_ : boots_;
   if (recorded.empty()) throw host::BadInput(bug_.file.string() + ": has too few boots");
   const RecordedBoot& like = *recorded[rng.below(recorded.size())];
-  Boot boot = {like.is_schedule ? like.experiments : experiments, like.cpu_ms[0]};
+  Boot boot = {experiments, like.cpu_ms[0]};
   if (like.is_schedule || like.experiments[0].outcome == Outcome::kUntried) {
     boot.exposes = bug_.is_exposed_by(like);
     boot.cpu_ms *= boot.exposes ? 2 : 1;

@@ -132,6 +132,7 @@ std::string record_of(const RunDetails& details) {
     record += fmt::format("longest_hold {}\n", details.longest_hold.count());
   for (const auto& [print, symptom] : details.symptoms)
     record += fmt::format("symptom {} {}\n", print, symptom);
+  for (const std::string& fault : details.faults) record += "fault " + one_line(fault) + '\n';
   for (const std::string& line : details.lines) record += "line " + one_line(line) + '\n';
   for (const auto entry : details.applied_entries) record += fmt::format("applied {}\n", entry);
   for (const auto entry : details.idle_entries) record += fmt::format("idle {}\n", entry);
@@ -178,6 +179,8 @@ RunDetails parse_details(std::string_view record) {
     if (std::int64_t length = 0; key == "longest_hold" && in >> length)
       details.longest_hold = Duration(length);
     if (key == "symptom" && in >> entry) in >> details.symptoms[entry];
+    if (std::string fault; key == "fault" && std::getline(in.ignore(), fault))
+      details.faults.insert(std::move(fault));
     if (key == "line") std::getline(in.ignore(), details.lines.emplace_back());
     if (key == "after") in >> details.after;
     if (key == "tiny_worlds") in >> details.tiny_worlds;

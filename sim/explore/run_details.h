@@ -64,8 +64,9 @@ struct RunDetails {
   std::string after;  // The value of --after that repeats a failure which needs earlier runs.
   bool is_overload = false;  // A failure ends at a lower load.
   /// For each fingerprint that includes a cause, the one of its symptom alone. The cause is what
-  /// follows the first line of a violation's shape.
+  /// follows the first line of a violation's shape, or else `faults`.
   std::map<std::uint64_t, std::uint64_t> symptoms;
+  std::set<std::string> faults;    // What a search has done to the system; see failure_identity.h.
   std::vector<std::string> lines;  // The distinct ones that a test has printed, without numbers.
   Duration longest_hold;           // That of a test's threads.
 

@@ -98,8 +98,11 @@ class RuntimeSearch {
 
   // --- Explanation
 
+  /// Offers `still_fails` simpler forms of a failing experiment, each simpler than those it took.
+  virtual void simplify(const std::string& /*experiment*/,
+                        const std::function<bool(const std::string&)>& /*still_fails*/) const {}
   /// Adds what tells apart the failures with one fingerprint.
-  virtual void add_details(const Run&, RunDetails&) const {}
+  virtual void add_details(const Run&, const Result&, RunDetails&) const {}
 
   /// What an entry of `chaos` has chosen while it ran, and one of its keys can restrict.
   struct Choices {

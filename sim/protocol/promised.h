@@ -56,6 +56,9 @@ struct ScenarioPromise {
   std::optional<std::vector<const FaultInfo*>> serves_through = {};
   detail::PromisedFaults faults = detail::PromisedFaults::kAll;
   std::string repair = {};  // The action that is needed after most servers have failed.
+  /// How long a fault of a minority may keep one of the other servers from serving.
+  std::optional<Duration> interruption = {};
+  std::uint32_t changes_at_once = 1;  // How many changes of the members may overlap.
 };
 
 }  // namespace seedbed

@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -37,6 +38,16 @@ struct Server {
   } declined = {};
 };
 
+/// A period in which only faults of a minority are in effect, or have recently ended.
+struct MinorityFault {
+  Time from, until;
+  std::set<NodeId> impaired;  // None of them was the leader at `from`.
+  std::string name;           // The latest of those faults: "`isolate` of n3 at 2s".
+
+  /// Whether the attempt went to one of the other servers in this period.
+  bool spares(const Operation& op) const;
+};
+
 /// What follows from the record of disturbances and the promise.
 struct Faults {
   bool are_planned = false;
@@ -52,6 +63,7 @@ struct Faults {
   std::string beyond_recovery = {};  // Why the protocol promises no recovery from them.
   std::string persistent = {};       // Describes the faults that continue after `end`.
   std::string open_actions = {};     // Describes the persistent actions that are not done.
+  std::vector<MinorityFault> of_minority = {};  // In order of time, if the promise concerns them.
 };
 
 struct Conditions {
@@ -68,6 +80,7 @@ struct Conditions {
   Duration longest_drain = {};  // How long a backlog may take to drain.
   /// The recovery time on fast hardware, if the scenario's hardware is too slow for any.
   std::optional<Duration> recovery_time_if_relieved = {};
+  Time resumed_at = {};   // When the load went on after the previous audit, if there was one.
   bool is_brief = false;  // If this audit passes, a thorough one follows before the run ends.
 };
 

@@ -160,6 +160,11 @@ bool is_decided_attempt(const Case& c, const Operation& op);
 std::vector<NodeId> avoided_servers(const Case& c);
 Found avoided_server(const Case& c);
 
+// interruption.cpp
+Found interrupted_majority(const Case& c);
+/// Whether a lost message may have delayed requests in this period.
+bool follows_lost_message(const Disturbances& record, Time from, Time until);
+
 // intermittent.cpp
 Found intermittent_errors(const Case& c);
 /// Whether a service that had always failed at this rate would hardly have had its clean start.

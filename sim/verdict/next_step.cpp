@@ -36,9 +36,22 @@ bool has_only_met_faults(const Case& c, const Duty& duty) {
          });
 }
 
+/// The final reads of an earlier audit may be of a kind that the load never sends.
+bool is_part_of_load(const Case& c, const Duty& duty) {
+  const Time resumed_at = c.evidence.conditions.resumed_at;
+  if (resumed_at == Time{} || !c.evidence.requests.empty()) return true;
+  const auto only_reads = c.promise.workload->only_reads;
+  return std::ranges::any_of(c.evidence.operations, [&](const Operation& op) {
+    return (op.invoked_at < c.evidence.faults.first || op.invoked_at > resumed_at) &&
+           op.function == duty.function &&
+           (only_reads != nullptr && !only_reads(op)) == duty.writes;
+  });
+}
+
 bool awaits_attempt(const Case& c, const Duty& duty) {
   if (c.evidence.now >= c.evidence.faults.end + kWaitForAttempt) return false;
   if (!duty.is_untried() && !has_only_met_faults(c, duty)) return false;
+  if (!is_part_of_load(c, duty)) return false;
   return duty.subject == Subject::kService || duty.subject == Subject::kClient ||
          (duty.subject == Subject::kServer && !c.promise.clients_fail_over);
 }

@@ -29,6 +29,8 @@ struct Promise {
   /// The longest time that may pass without an acknowledged operation.
   std::optional<Duration> longest_silence = {};
 
+  /// How long a server may fail to serve while only a minority of the others is impaired.
+  std::optional<Duration> longest_interruption = {};
   Duration recovery_time = {};
   bool declares_recovery_time = true;  // If not, `recovery_time` is a first guess.
   bool is_recovery_time_own = false;   // The scenario itself states it.

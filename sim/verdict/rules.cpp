@@ -294,7 +294,10 @@ Found possibly_excused_failure(std::string_view check, const Case& c) {
 }
 
 Rule rule_of_late_recovery(std::string_view check) {
-  return {check, "late recovery", kFail, late_recovery,
+  const auto find = [](const Case& c) {
+    return late_recovery(c).or_else([&] { return interrupted_majority(c); });
+  };
+  return {check, "late recovery", kFail, find,
           fmt::format(
               "A kind of request that was reliable before the faults failed {} times in a row, "
               "until after the time in `promise.recovery`, or "
@@ -306,7 +309,9 @@ Rule rule_of_late_recovery(std::string_view check) {
               "suffice, or one of a request that has failed over. So does a request to a real "
               "program that "
               "waits "
-              "unusually long beyond the recovery time of the last fault.",
+              "unusually long beyond the recovery time of the last fault. If a fault hits only a "
+              "minority without the leader, the other servers get no more time than "
+              "`promise.interruption`.",
               kFew)};
 }
 

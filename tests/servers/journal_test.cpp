@@ -11,6 +11,7 @@
 #include "sim/check/temporal/point_pattern.h"
 #include "sim/programs/servers/search/experiments.h"
 #include "sim/programs/servers/search/promise_filter.h"
+#include "sim/programs/servers/search/swarm_clients.h"
 #include "sim/programs/servers/search/swarm_experiments.h"
 #include "sim/programs/servers/search/variable_words.h"
 #include "sim/scenario/scenario_reader.h"
@@ -197,16 +198,43 @@ TEST_F(Journals, APointWhoseRowsMissGetsRowsInAnotherContext) {
   EXPECT_TRUE(adds_rows("crash"));
 }
 
-TEST_F(Journals, ARandomScheduleBecomesARowOnlyIfItLeadsToOthers) {
+TEST_F(Journals, AStoredRowOfARandomScheduleIsSkipped) {
   open("nodes: 1");
-  play(3);
-  const auto hand = journal_->deal(4);
-  for (const auto& [point, kept] : {std::pair{"request GET / to n1", 0U}, {"mkdir /data/b", 1U}}) {
-    std::vector<ExperimentRecord> records = {{"random schedule", "[{ pause: n1, for: 1s }]"}};
-    records[0].discoveries = {servers::Discovery{point, {1}, false, 1, 1, 1_s, 9_s}.encode()};
-    journal_->complete(hand, records);
-    EXPECT_EQ(records.size(), kept) << point;
-  }
+  const std::size_t rows = journal_->records().size();
+  ExperimentRecord stored = {"random schedule", "[{ pause: n1, for: 1s }]", Ending::kFailed, 1};
+  stored.discoveries = {servers::Discovery{"mkdir /data/b", {1}, false, 1, 1, 1_s, 9_s}.encode()};
+  journal_->inherit({&stored, 1});
+  EXPECT_EQ(journal_->records().size(), rows);
+  EXPECT_NE(play(1), "");
+}
+
+TEST_F(Journals, LogLinesGetRowsOnlyAsFastAsTheseAreTried) {
+  open("nodes: 1");
+  const auto rows_for = [&](const std::string& verb) {
+    ExperimentRecord record = {"the server", "sigkill", Ending::kPassed, 1};
+    for (int i = 0; i < 200; ++i) {
+      const std::string name = fmt::format("{}{:c}{:c}", verb, 'a' + i / 20, 'a' + i % 20);
+      record.discoveries.push_back(servers::Discovery{name, {1}, false, 1, 1, 1_s, 9_s}.encode());
+    }
+    const std::size_t before = journal_->records().size();
+    journal_->learn(record);
+    return journal_->records().size() - before;
+  };
+  EXPECT_EQ(rows_for("log "), 64U);
+  EXPECT_EQ(rows_for("log "), 0U);
+  play(12);
+  EXPECT_GT(rows_for("log "), 0U);
+  EXPECT_GE(rows_for("unlink /data/"), 200U) << "other points have no such limit";
+}
+
+TEST_F(Journals, OnlyLaterBootsHaveManyClients) {
+  const Scenario scenario = read("nodes: 3").scenario.value();
+  std::uint64_t busy = 1;
+  while (!servers::draws_many_clients(scenario, busy)) ++busy;
+  open("nodes: 3");
+  for (int boot = 0; boot < 2; ++boot)
+    EXPECT_FALSE(servers::draws_many_clients(scenario, journal_->deal(busy).like));
+  EXPECT_EQ(journal_->deal(busy).like, busy);
 }
 
 TEST_F(Journals, ALaterSweepBeginsWithFailuresAndNewPointsAndKeepsTheDiscoveries) {

@@ -11,6 +11,7 @@
 
 #include "sim/base/ascii.h"
 #include "sim/base/assert.h"
+#include "sim/explore/results/failure_identity.h"
 
 namespace seedbed {
 
@@ -64,7 +65,7 @@ void absorb(FailureGroup& group, FailureGroup other) {
   group.unexpected += other.unexpected;
   group.is_later &= other.is_later;
   group.is_known &= other.is_known;
-  group.is_accepted = other.is_accepted;
+  group.is_accepted = other.is_accepted && (group.is_accepted || group.count == other.count);
   for (auto& [scenario, more] : other.parts) {
     FailureGroup::Part& part = group.parts[scenario];
     if (part.count == 0 ||
@@ -119,6 +120,27 @@ std::vector<FailureGroup> groups_by_cause(const std::map<std::uint64_t, FailureG
     }
   }
   return groups;
+}
+
+void fold_explained_groups(std::vector<FailureGroup>& groups) {
+  const auto faults_of = [](const FailureGroup& g) { return g.cheapest.details.faults.size(); };
+  std::ranges::stable_sort(groups, {}, faults_of);
+  for (FailureGroup& group : std::exchange(groups, {})) {
+    const RunRow& row = group.cheapest;
+    const auto wider = std::ranges::find_if(groups, [&](const FailureGroup& other) {
+      return faults_of(group) > 0 && other.cheapest.fingerprint != row.fingerprint &&
+             is_explained_by({other.cheapest.fingerprint.value_or(0)}, row.details,
+                             row.fingerprint.value_or(0));
+    });
+    if (wider == groups.end()) {
+      groups.push_back(std::move(group));
+      continue;
+    }
+    // The group keeps its fingerprint, and the command with the fewest faults.
+    group.cheapest = wider->cheapest;
+    for (auto& [scenario, part] : group.parts) part.first.fingerprint = wider->cheapest.fingerprint;
+    absorb(*wider, std::move(group));
+  }
 }
 
 }  // namespace seedbed

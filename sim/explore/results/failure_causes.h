@@ -1,5 +1,5 @@
 // Tells apart the failures that have one fingerprint, by the lines that no passing run has printed.
-// This needs no parser for any test framework.
+// This needs no parser for any test framework. Joins those that differ only in needless faults.
 #pragma once
 
 #include <cstdint>
@@ -28,5 +28,8 @@ std::string lines_remark(const FailureGroup& group);
 /// one that speaks of a failure. Different tests often share most lines of their logs.
 std::vector<FailureGroup> groups_by_cause(const std::map<std::uint64_t, FailureGroup>& variants,
                                           const std::set<std::string>& usual);
+
+/// Adds each group to one that explains it, in the sense of failure_identity.h.
+void fold_explained_groups(std::vector<FailureGroup>& groups);
 
 }  // namespace seedbed

@@ -6,6 +6,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/explore/results/failure_causes.h"
+#include "sim/explore/results/failure_identity.h"
 
 namespace seedbed {
 
@@ -40,9 +41,7 @@ void SweepSummary::add_experiments(std::uint32_t scenario,
 }
 
 bool SweptScenario::accepts(const RunRow& row, std::uint64_t fingerprint) const {
-  const auto symptom = row.details.symptoms.find(fingerprint);
-  return journal.accepted.contains(fingerprint) ||
-         (symptom != row.details.symptoms.end() && journal.accepted.contains(symptom->second));
+  return is_explained_by(journal.accepted, row.details, fingerprint);
 }
 
 bool SweptScenario::accepts(const RunRow& row) const {
@@ -145,15 +144,16 @@ void SweepSummary::add_to_group(const RunRow& row, bool is_later) {
       row.ending == Ending::kFail && scenarios_[row.job.scenario].accepts(row, fingerprint);
   std::uint64_t lines = 0;
   for (const std::string& line : row.details.lines) lines = hash_of(lines, hash_text(line));
-  absorb(variants_[fingerprint][lines], {.parts = {{row.job.scenario, {1, row, is_later}}},
-                                         .cheapest = row,
-                                         .count = 1,
-                                         .unexpected = !is_expected(row) && !is_accepted,
-                                         .is_later = is_later,
-                                         .is_known = journal.known.contains(fingerprint),
-                                         .is_accepted = is_accepted,
-                                         .lines = {},
-                                         .experiments = failed_experiments(row)});
+  absorb(variants_[fingerprint][lines],
+         {.parts = {{row.job.scenario, {1, row, is_later}}},
+          .cheapest = row,
+          .count = 1,
+          .unexpected = !is_expected(row) && !is_accepted,
+          .is_later = is_later,
+          .is_known = is_explained_by(journal.known, row.details, fingerprint),
+          .is_accepted = is_accepted,
+          .lines = {},
+          .experiments = failed_experiments(row)});
   groups_.reset();
 }
 
@@ -188,6 +188,7 @@ std::vector<const FailureGroup*> SweepSummary::groups() const {
     groups_.emplace();
     for (const auto& [fingerprint, variants] : variants_)
       groups_->append_range(groups_by_cause(variants, usual_lines_));
+    fold_explained_groups(*groups_);
   }
   std::vector<const FailureGroup*> groups;
   for (const FailureGroup& group : *groups_) groups.push_back(&group);

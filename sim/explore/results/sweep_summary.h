@@ -39,7 +39,7 @@ struct SweptScenario {
   StoredJournal journal = {};
   /// Whether the run has failed, but only in ways that the user has accepted.
   bool accepts(const RunRow& row) const;
-  /// Whether the user has accepted this failure of the run, or all that have its symptom.
+  /// Whether the user has accepted this failure of the run, or one that explains it.
   bool accepts(const RunRow& row, std::uint64_t fingerprint) const;
   bool operator==(const SweptScenario&) const = default;
 };

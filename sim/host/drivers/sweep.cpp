@@ -10,9 +10,11 @@
 #include "sim/base/hash.h"
 #include "sim/explore/requested_experiments.h"
 #include "sim/explore/results/exercised.h"
+#include "sim/explore/results/failure_identity.h"
 #include "sim/explore/runtime_search.h"
 #include "sim/explore/tiny_worlds.h"
 #include "sim/host/drivers/boot_failure.h"
+#include "sim/host/drivers/fewer_faults.h"
 #include "sim/host/limits.h"
 #include "sim/host/named_files.h"
 #include "sim/host/tiny_runs.h"
@@ -77,7 +79,9 @@ std::set<std::uint64_t> accepted_fingerprints(const SweepOptions& options) {
 class Loaded {
  public:
   Loaded(const SweepOptions& options, Listener& listener)
-      : swarm_(options.swarm), records_exercised_(options.swarm && !options.scenario.like) {
+      : swarm_(options.swarm),
+        simplifies_(!options.until_failure),
+        records_exercised_(options.swarm && !options.scenario.like) {
     load_plugins(options.scenario.plugins);
     std::string errors;
     for (ScenarioSource& source : sources_ = read_sources(options)) {
@@ -139,7 +143,6 @@ class Loaded {
     return all;
   }
 
-  /// A failing experiment is reported with its predecessors only if it needs them.
   RunRow run(Job job, Workplace& place) const {
     const std::vector<std::string>& hand = place.experiments;
     const ScenarioOptions& options = sources_[job.scenario].options();
@@ -158,19 +161,12 @@ class Loaded {
     const std::vector<ExperimentRecord>& outcomes = row.details.outcomes;
     const auto failed = std::ranges::find(outcomes, ExperimentRecord::Outcome::kFailed,
                                           &ExperimentRecord::outcome);
-    if (failed == outcomes.end() || hand.size() == 1) return row;
-    const auto last = hand.begin() + (failed - outcomes.begin());
-    row.details.dealt.assign(hand.begin(), last + 1);  // The others have had no effect on the run.
-    place.send_provisional(row);  // The budget may end during the runs below.
-    for (const std::ptrdiff_t predecessors : {0, 1}) {
-      if (last - predecessors == hand.begin()) break;
-      begin_next_run();
-      RunRow shorter = run(job, place, std::vector(last - predecessors, last + 1));
-      if (shorter.ending != row.ending || shorter.check != row.check) continue;
-      shorter.details.outcomes = outcomes;
-      return shorter;
-    }
-    return row;
+    if (failed == outcomes.end() || hand.empty()) return row;
+    // The later experiments have had no effect on the run.
+    row.details.dealt.assign(hand.begin(), hand.begin() + (failed - outcomes.begin()) + 1);
+    return with_fewer_faults(
+        std::move(row), place, simplifies_ ? &detail::runtime_search(scenario) : nullptr,
+        [&](const std::vector<std::string>& experiments) { return run(job, place, experiments); });
   }
 
   RunRow run(Job job, Workplace& place, const std::vector<std::string>& experiments) const {
@@ -230,7 +226,9 @@ class Loaded {
     row.details.dealt = experiments;
     if (watch) row.details.outcomes = watch->records(result);
     add_later_failures(row.details, *scenario, result);
-    detail::runtime_search(*scenario).add_details(run, row.details);
+    detail::runtime_search(*scenario).add_details(run, result, row.details);
+    if (!is_search) row.details.faults.clear();
+    add_faults_to_fingerprints(row);
     row.settings = join_lines(draw.settings);
     row.details.lacks_a_draw = !draw.rejected.empty();
     if (handlers) row.exercised = exercised_by(*scenario, result, *handlers);
@@ -251,6 +249,7 @@ class Loaded {
 
  private:
   bool swarm_;
+  bool simplifies_;  // A sweep that ends at its first failure has none to tell apart.
   bool records_exercised_;
   std::vector<ScenarioSource> sources_;
   std::vector<std::shared_ptr<Scenario>> scenarios_;

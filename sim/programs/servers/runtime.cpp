@@ -11,6 +11,7 @@
 #include "sim/programs/servers/checks/duties.h"
 #include "sim/programs/servers/checks/everyday_checks.h"
 #include "sim/programs/servers/checks/lost_history.h"
+#include "sim/programs/servers/checks/minority_faults.h"
 #include "sim/programs/servers/checks/own_tests.h"
 #include "sim/programs/servers/checks/race_checks.h"
 #include "sim/programs/servers/checks/request_operations.h"
@@ -104,6 +105,7 @@ class ServerRuntime final : public programs::ProgramRuntime {
     }
     // A failover that loses a write looks like a conflict, so that is no excuse.
     promise.writes.forbids_losses |= promise.writes.may_lose.empty();
+    promise.longest_interruption = s.promise.interruption;
     if (s.promise.serving) return;
     promise.has_read_only_replicas = !sends_rounds(s);  // Rounds call all instances by one name.
   }
@@ -112,6 +114,8 @@ class ServerRuntime final : public programs::ProgramRuntime {
     evidence.conditions.ends_early = journal.ends_early || sends_rounds(run.scenario());
     evidence.faults.lost_a_node |= journal.cluster.survival.away.has_value();
     evidence.conditions.is_brief = journal.episodes.is_brief;
+    evidence.conditions.resumed_at = journal.phases.resumed_at;
+    evidence.faults.of_minority = minority_faults(run, journal, evidence.disturbances);
     if (journal.audits_episodes && evidence.still_loses_messages())
       evidence.extension.reliable_at = run.world().calm_since();
     if (!sends_rounds(run.scenario())) return;
@@ -178,6 +182,7 @@ class ServerRuntime final : public programs::ProgramRuntime {
   }
   void add_promises(const Run& run, std::vector<verdict::DeclaredPromise>& all) const override {
     add_server_promises(run, all);
+    add_promise_of_majority(run, all);
   }
   std::vector<verdict::DeclaredDuty> duties(const Run& run, bool is_swarm) const override {
     return declared_duties(run, is_swarm);

@@ -90,8 +90,9 @@ struct ApplicationEvidence {
   bool has_state_outside = false;
   MemberReadings replicas = {}, views = {};
   std::vector<DeclaredDuty> member_changes = {};
-  std::vector<Program> programs = {};  // Only `serving` needs these, ordered by id.
-  Responses responses = {};            // Only `server_errors` needs these.
+  std::optional<StuckChange> stuck_change = {};  // The first one.
+  std::vector<Program> programs = {};            // Only `serving` needs these, ordered by id.
+  Responses responses = {};                      // Only `server_errors` needs these.
 };
 
 /// It is empty if nothing has been collected.

@@ -28,4 +28,12 @@ struct MemberReadings {
   Duration waited = {};  // From the end of the load to these readings.
 };
 
+/// A change of the members that has worked before, and still fails after the recovery time.
+struct StuckChange {
+  NodeId member;
+  bool adds = false;
+  Time at;
+  std::string message;
+};
+
 }  // namespace seedbed::verdict

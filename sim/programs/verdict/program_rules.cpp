@@ -129,8 +129,12 @@ std::vector<Rule> rules_of_clusters() {
       {kViews, "missing view", kFail, missing_view,
        "It still fails on an undamaged member by then, although it works on another one."},
       {kViews, "no view", kUnknown, no_view, "It fails or prints nothing on every member."},
+      {kMemberChanges, "stuck change", kFail, stuck_member_change,
+       "The command that adds or removes a member has worked earlier in the run, or works without "
+       "faults. But it still fails when its usual time and the recovery time have passed since the "
+       "last fault, and no other member is lost."},
       {kMemberChanges, "incomplete change", kUnknown, incomplete_member_change,
-       "The command that adds or removes a member never exited with code 0."},
+       "That command never exited with code 0."},
   };
 }
 

@@ -46,6 +46,7 @@ Found views_not_read(const Case& c);
 Found diverged_views(const Case& c);
 Found missing_view(const Case& c);
 Found no_view(const Case& c);
+Found stuck_member_change(const Case& c);
 Found incomplete_member_change(const Case& c);
 
 // programs.cpp

@@ -111,6 +111,13 @@ Found no_view(const Case& c) {
                              first.error)};
 }
 
+Found stuck_member_change(const Case& c) {
+  return application_of(c.evidence).stuck_change.transform([](const StuckChange& stuck) {
+    return Finding{stuck.message, stuck.adds ? "a member cannot join" : "a member cannot leave",
+                   stuck.at, stuck.member};
+  });
+}
+
 Found incomplete_member_change(const Case& c) {
   for (const DeclaredDuty& duty : application_of(c.evidence).member_changes) {
     if (!duty.why_unmet.empty()) return Finding{duty.why_unmet};

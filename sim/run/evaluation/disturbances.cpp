@@ -91,22 +91,6 @@ Disturbance disturbance_of(const FaultRecord& fault, const Scenario& s, bool has
           .members = exact.who.nodes};
 }
 
-/// A broken link impairs only one of its ends, so the smaller side is blamed.
-std::vector<NodeId> impaired_by(const FaultRecord& fault) {
-  const Fault& exact = *fault.exact;
-  const Link link = exact.on.link.value_or(exact.link);
-  if (!link.from.nodes.empty()) {
-    return link.to.nodes.size() < link.from.nodes.size() ? link.to.nodes : link.from.nodes;
-  }
-  std::vector<NodeId> nodes = fault.on;
-  if (fault.info == &faults::kCut || fault.info == &faults::kFlap) nodes.pop_back();
-  if (exact.partition.kind == PartitionShape::Kind::kGroups) {
-    const auto size = [](const std::vector<NodeId>& group) { return group.size(); };
-    for (const NodeId n : std::ranges::max(exact.partition.groups, {}, size)) std::erase(nodes, n);
-  }
-  return nodes;
-}
-
 void add_persistent(const Run& run, const FaultRecord& fault,
                     verdict::Disturbances::Persistent& all) {
   const bool is_action = fault.info == &faults::kAction;
@@ -128,6 +112,21 @@ void add_persistent(const Run& run, const FaultRecord& fault,
 }
 
 }  // namespace
+
+std::vector<NodeId> impaired_by(const FaultRecord& fault) {
+  const Fault& exact = *fault.exact;
+  const Link link = exact.on.link.value_or(exact.link);
+  if (!link.from.nodes.empty()) {
+    return link.to.nodes.size() < link.from.nodes.size() ? link.to.nodes : link.from.nodes;
+  }
+  std::vector<NodeId> nodes = fault.on;
+  if (fault.info == &faults::kCut || fault.info == &faults::kFlap) nodes.pop_back();
+  if (exact.partition.kind == PartitionShape::Kind::kGroups) {
+    const auto size = [](const std::vector<NodeId>& group) { return group.size(); };
+    for (const NodeId n : std::ranges::max(exact.partition.groups, {}, size)) std::erase(nodes, n);
+  }
+  return nodes;
+}
 
 verdict::Disturbances disturbances_of(const Run& run) {
   const World& world = run.world();

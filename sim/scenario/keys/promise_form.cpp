@@ -80,6 +80,13 @@ void fields(F& f, ScenarioPromise& promise) {
     "of "
     "them have failed at once",
     TextForm{true});
+  f("interruption", promise.interruption,
+    "with real servers: longest time for which a fault of a minority without the leader, or its "
+    "end, may keep another server from serving (default: no limit)",
+    DurationForm{1_ms});
+  f("changes_at_once", promise.changes_at_once,
+    "with real servers: number of `add_member` and `remove_member` that may overlap (default: 1)",
+    IntegerForm{1, 64});
 }
 
 static constexpr MapForm<ScenarioPromise> kPromiseMap = {

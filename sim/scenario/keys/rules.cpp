@@ -252,7 +252,7 @@ void check_times(const Cursor& root, const Scenario& s) {
 
 void check_promise_to_swarms(const Cursor& root, const Scenario& s) {
   if (s.protocol == nullptr) return;
-  for (const std::string_view key : {"faults", "repair"}) {
+  for (const std::string_view key : {"faults", "repair", "interruption", "changes_at_once"}) {
     const Cursor promise = root.nearest("promise");
     if (root.node().find("promise") != nullptr && promise.node().find(key) != nullptr)
       detail::runtime_keys(*s.protocol).check_key_of_servers(promise.nearest(key));

@@ -53,7 +53,8 @@ void drop_keys(YamlNode& root, const Protocol* protocol) {
   if (protocol != nullptr &&
       !std::ranges::contains(protocol->parameters, "durable_warmup", &Parameter::name))
     retired.emplace_back("with.durable_warmup");
-  if (has_retired_serving(protocol)) retired.emplace_back("with.serving");
+  if (has_retired_serving(protocol))
+    retired.insert(retired.end(), {"with.serving", "with.reports_points"});
   drop_keys_below(root, "", retired);
 }
 

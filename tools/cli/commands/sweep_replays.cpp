@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "sim/explore/results/failure_identity.h"
 #include "sim/host/drivers/workers.h"
 #include "sim/host/installed.h"
 #include "sim/host/interrupts.h"
@@ -44,7 +45,8 @@ class FailureReplay {
                                   : !result.contains(row_.check))
       return "fails another check";
     const Violation at_limit = {row_.check, {}, 0, {}, "", nodes::kExceedsLimit};
-    if (!row_.digest || row_.fingerprint == at_limit.fingerprint()) return "";
+    const std::uint64_t symptom = symptom_of(row_.details, row_.fingerprint.value_or(0));
+    if (!row_.digest || symptom == at_limit.fingerprint()) return "";
     if (result.value("digest", "") == fmt::format("{:016x}", *row_.digest)) return "";
     return "fails with another digest";
   }

@@ -16,7 +16,7 @@ namespace seedbed::cli {
 std::string why_text(const WhyStory& story);
 /// Returns the summary and the last lines of the causal trace.
 std::string why_end(const WhyStory& story, std::size_t lines);
-/// The summary and the trace of sim/programs/servers/search/server_story.h.
+/// The summary and the trace of sim/programs/servers/why/server_story.h.
 std::string why_of_servers(const Why& found, const NodeNames& names);
 
 }  // namespace seedbed::cli

@@ -5,6 +5,7 @@ with:
   command: sh ../start.sh
   add_member: sh members.sh add
   remove_member: sh members.sh remove
+  remove_member_on: member_if_up
   view: sh members.sh view
   client: /usr/bin/python3 ../adapter.py
   env: { READS: consistent }
@@ -18,7 +19,7 @@ settle: 6s
 network: { latency: 1ms..5ms }
 disk: { sync: 1ms..3ms }
 workload: { kind: kv, clients: 3, keys: 2, think_time: 200ms }
-promise: { survives: 1 }
+promise: { survives: 1, changes_at_once: 2 }
 chaos:
   - { at: 7s, add_member: n4 }
   - { at: 35s, remove_member: leader }

@@ -7,9 +7,13 @@ case $1 in
   # The new server joins by itself, and the leader gives it a vote once it is stable.
   add) peers | grep "^$MEMBER .* true " ;;
   remove)
-    list=$(peers) || exit
-    echo "$list" | grep -q " $MEMBER_ADDRESS:" || exit 0
-    consul leave -http-addr "$MEMBER_ADDRESS:8500"
-    exit 1 # The next attempt confirms it.
+    if [ "$NODE" = "$MEMBER" ]; then
+      consul leave
+    else
+      list=$(peers) || exit
+      echo "$list" | grep -q " $MEMBER_ADDRESS:" || exit 0
+      consul force-leave "$MEMBER"
+    fi
+    exit 1 # A later attempt on another server confirms it.
     ;;
 esac

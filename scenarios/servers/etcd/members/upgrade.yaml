@@ -23,7 +23,7 @@ settle: 4s
 network: { latency: 1ms..5ms }
 disk: { sync: 1ms..3ms, torn: 50% }
 workload: { kind: kv, clients: 3, keys: 2 }
-promise: { survives: 1 }
+promise: { survives: 1, changes_at_once: 2 }
 chaos:
   - { at: 6s, add_member: n4 }
   - { at: 12s, remove_member: leader }

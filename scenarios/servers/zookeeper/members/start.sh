@@ -1,6 +1,11 @@
 #!/bin/sh
 # Starts one member of an ensemble that can be reconfigured. ZooKeeper rewrites the configuration.
-if [ ! -f zoo.cfg ]; then
+# A new server soon stores one without itself, and cannot restart from that until it has been added.
+is_configured() {
+  dynamic=$(sed -n 's/^dynamicConfigFile=//p' zoo.cfg)
+  [ -z "$ADDED" ] || grep -q "^server\.${NODE#n}=" "${dynamic:-zoo.cfg}"
+}
+if [ ! -f zoo.cfg ] || ! is_configured; then
   mkdir -p zookeeper && echo "${NODE#n}" >zookeeper/myid
   cat >new.cfg <<END
 dataDir=/data/zookeeper

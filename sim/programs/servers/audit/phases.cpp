@@ -13,6 +13,7 @@
 #include "sim/programs/servers/audit/episodes.h"
 #include "sim/programs/servers/audit/quorum_walk.h"
 #include "sim/programs/servers/audit/replica_audit.h"
+#include "sim/programs/servers/audit/stuck_changes.h"
 #include "sim/programs/servers/audit/survival_audit.h"
 #include "sim/programs/servers/checks/activity.h"
 #include "sim/programs/servers/checks/application_case.h"
@@ -252,6 +253,7 @@ class ServerPhases {
 
 void advance_phases(Run& run) {
   ServerJournal& journal = run.world().history().shared<ServerJournal>();
+  if (!run.over()) watch_member_changes(run, journal);
   if (!run.over()) advance_quorum_walk(run, journal);
   if (!run.over()) advance_replica_audit(run, journal);
   if (!run.over()) advance_survival_audit(run, journal);

@@ -53,6 +53,7 @@ void add_cluster_evidence(const Run& run, const ServerJournal& journal,
     verdict::DeclaredDuty& duty = evidence.member_changes.emplace_back();
     duty.what = change.adds ? kDutyToAdd : kDutyToRemove;
     if (change.has_succeeded) continue;
+    if (!evidence.stuck_change) evidence.stuck_change = change.stuck;
     const verdict::Disturbance fault = detail::disturbances_of(run).faults.at(change.record);
     duty.why_unmet =
         fmt::format("`{}` of {} at {} did not succeed in time{}{}", fault.name,

@@ -50,6 +50,22 @@ void check_faults_of_commands(const Cursor& root, const Scenario& s) {
   }
 }
 
+void check_cluster_keys(const Cursor& root, const Scenario& s, const Parameters& with) {
+  const Cursor promise = root.nearest("promise");
+  const bool has_adapters = s.workload && !runs_commands(s.workload);
+  if (s.promise.interruption && (s.application || s.nodes < 3 || !has_adapters))
+    promise.nearest("interruption").key_error("requires at least 3 `nodes`, and `with.client`");
+  else if (s.promise.interruption && !s.promise.recovers)
+    promise.nearest("interruption").key_error("cannot be combined with `recovery: none`");
+  if (s.promise.changes_at_once > 1 && !with.changes_members())
+    promise.nearest("changes_at_once")
+        .key_error("requires `with.add_member` or `with.remove_member`");
+  if (with.add_member_on != CommandHost::kOthers && !with.add_member)
+    root.nearest("with").nearest("add_member_on").key_error("requires `with.add_member`");
+  if (with.remove_member_on != CommandHost::kOthers && !with.remove_member)
+    root.nearest("with").nearest("remove_member_on").key_error("requires `with.remove_member`");
+}
+
 void check_server_faults(const Cursor& root, const Scenario& s) {
   if (!root.errors().none()) return;
   const std::vector<std::string> names = detail::action_names(s.protocol->parameters, s.parameters);
@@ -58,6 +74,7 @@ void check_server_faults(const Cursor& root, const Scenario& s) {
     if (s.application && root.nearest("with").node().find(key) != nullptr)
       root.nearest("with").nearest(key).key_error("cannot be combined with services");
   }
+  check_cluster_keys(root, s, with);
   if (!s.promise.repair.empty() && std::ranges::count(names, s.promise.repair) == 0) {
     root.nearest("promise").nearest("repair").error("`with.actions` does not declare " +
                                                     in_quotes(s.promise.repair));
@@ -262,10 +279,8 @@ void settle_application(const Cursor& root, Draft& draft) {
     s.watches_points |= std::ranges::count(entry.one_of, &faults::kStall, &Fault::info) > 0;
   }
   // The search learns from the points that its experiments reach.
-  for (const char* key : {"audits_episodes", "reports_points"}) {
-    const YamlNode* const value = root.nearest("with").node().find(key);
-    s.watches_points |= value != nullptr && value->text != "false";
-  }
+  const YamlNode* const audits = root.nearest("with").node().find("audits_episodes");
+  s.watches_points |= audits != nullptr && audits->text != "false";
   settle_interleavings(root, s);
   if (s.workload && !runs_commands(s.workload)) resolve_called_servers(root, draft);
   if (!runs_commands(s.workload) || !root.errors().none()) return;

@@ -89,6 +89,7 @@ void Server::on_cluster_command(Context& ctx, const tracer::JobReport& report) {
   if (is_view && pending.view.size() <= kLargestView) pending.view += report.output;
   if (!report.status) return;
   MemberAnswer& answer = server_journal(ctx).cluster.answers[pending.command.ticket];
+  answer.at = ctx.true_now();
   const std::vector<std::string> output = pending.output.excerpt();
   if (pending.view.size() > kLargestView) {
     answer.error = "the command printed more than the limit of 1 MiB";
@@ -103,14 +104,18 @@ void Server::on_cluster_command(Context& ctx, const tracer::JobReport& report) {
   commands_.erase(report.number);
 }
 
-/// Many servers exit when they learn of their removal, or until the others know of them.
+/// Many servers exit when they learn of their removal, or until the others know of them. The exit
+/// kills a command by which the server leaves, so only its code can tell whether that has worked.
 void Server::exit_outside_cluster(Context& ctx, int status) const {
   remark(ctx, fmt::format("the server {}, and is no member", nodes::exit_text(status)));
-  const auto is_joining = [&](const MemberChange& change) {
-    return change.member == ctx.self() && change.adds && change.has_begun && !change.is_over();
-  };
-  if (std::ranges::any_of(server_journal(ctx).cluster.changes, is_joining))
-    ctx.after(parameters_.restart, Relaunch{});
+  ClusterRecord& record = server_journal(ctx).cluster;
+  for (MemberChange& change : record.changes) {
+    if (change.member != ctx.self() || !change.is_in_progress()) continue;
+    if (!change.adds && record.remove_on != CommandHost::kMember) continue;
+    if (change.adds || status != 0 || change.attempts == 0)
+      ctx.after(parameters_.restart, Relaunch{});
+    else change.has_succeeded = true, change.ended_at = ctx.true_now();
+  }
 }
 
 }  // namespace seedbed::servers

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/interfaces/kv.h"
+#include "sim/programs/servers/node/command_host.h"
 #include "sim/programs/verdict/member_readings.h"
 
 namespace seedbed::servers {
@@ -38,6 +39,7 @@ struct RunClusterCommand {
 struct MemberAnswer {
   std::optional<verdict::MemberReading::Facts> facts = {};  // It is set after a success.
   std::string error = {};
+  Time at = {};  // When the command ended.
 };
 
 /// sim/programs/servers/audit/replica_audit.h describes it.
@@ -72,12 +74,24 @@ struct MemberChange {
   NodeId member;
   bool adds = false;
   bool has_begun = false, has_succeeded = false, is_abandoned = false;
+  Time began_at = {}, ended_at = {};  // The second is set by a success.
+
+  struct Attempt {
+    Ticket ticket = 0;
+    Time began_at;
+    NodeId host;
+    std::uint64_t starts = 0;  // Those of the host's server.
+  };
+  std::optional<Attempt> attempt = {};  // The one in flight.
   std::uint32_t attempts = 0;
-  std::optional<Ticket> ticket = {};  // That of the attempt in flight.
-  Time attempted_at = {};
+  Time next_attempt_at = {};
   std::string error = {};  // That of the latest attempt.
+  /// When that attempt began, until sim/programs/servers/audit/stuck_changes.h has examined it.
+  std::optional<Time> failed_at = {};
+  std::optional<verdict::StuckChange> stuck = {};
 
   bool is_over() const { return has_succeeded || is_abandoned; }
+  bool is_in_progress() const { return has_begun && !is_over(); }
 };
 
 /// sim/programs/servers/audit/quorum_walk.h describes it.
@@ -101,14 +115,20 @@ struct ClusterRecord {
   std::map<Ticket, MemberAnswer> answers;  // Those that have not been collected.
   ReplicaAudit audit;
   SurvivalAudit survival;
-  std::vector<MemberChange> changes;  // They take place one at a time, in this order.
-  std::set<NodeId> added;             // The servers that `add_member` has started.
+  std::vector<MemberChange> changes;  // They begin in this order.
+  std::uint32_t changes_at_once = 1;
+  CommandHost add_on = {}, remove_on = {};
+  /// By `adds`, how long a change takes without faults, or nothing if it does not succeed then.
+  std::map<bool, std::optional<Duration>> usual_lengths;
+  std::map<Time, NodeId> leaders;  // Each has announced that role at that time.
+  std::set<NodeId> added;          // The servers that `add_member` has started.
   std::optional<WalkState> walk;
   /// If the scenario has a walk: when each kind of line was last logged, by its hash, and how often
   /// a line has been the first of its kind for a while.
   std::optional<std::map<std::uint64_t, Time>> kinds_of_lines;
   std::uint64_t reactions = 0;
 
+  CommandHost host_of(const MemberChange& change) const { return change.adds ? add_on : remove_on; }
   std::optional<MemberAnswer> collect(Ticket ticket) {
     auto entry = answers.extract(ticket);
     return entry ? std::optional(std::move(entry.mapped())) : std::nullopt;

@@ -1,4 +1,4 @@
-// Changes the members of a real cluster, one at a time:
+// Changes the members of a real cluster:
 //
 //   remove:  it is no member --> the command, until it succeeds
 //   add:     its disk is emptied --> the command --+-- succeeds --> it starts, and is a member
@@ -6,8 +6,10 @@
 //                                       '----------+-- fails --> it starts, if it has not yet
 //
 // Some systems must be told of a server before it starts, and others can be told only afterwards.
-// A server is no member while the outcome is open, so nothing relies on it.
+// A server that runs the command itself starts first. It is no member while the outcome is open, so
+// nothing relies on it.
 #include <algorithm>
+#include <set>
 
 #include "sim/chaos/common_fields.h"
 #include "sim/chaos/selector.h"
@@ -22,7 +24,7 @@ namespace {
 constexpr FaultField kAddMemberFields[] = {
     {"add_member", &Fault::who, true, "spares or removed servers to add; members are ignored"}};
 constexpr FaultField kRemoveMemberFields[] = {
-    {"remove_member", &Fault::who, true, "members to remove, which keep running"}};
+    {"remove_member", &Fault::who, true, "members to remove; their servers are not stopped"}};
 constexpr FaultField kTakeAwayFields[] = {{"take_away", &Fault::who, true, "members to take away"}};
 
 ServerJournal& journal_of(World& world) { return world.history().shared<ServerJournal>(); }
@@ -64,54 +66,96 @@ void start_new_member(World& world, NodeId server) {
 }
 
 void prepare_change(World& world, MemberChange& change) {
+  ClusterRecord& record = journal_of(world).cluster;
   change.has_begun = true;
+  change.began_at = world.now();
   world.membership().exclude(change.member);
   if (!change.adds) return;
   world.crash(change.member, {});
   world.wipe(change.member);
-  journal_of(world).cluster.added.erase(change.member);
+  record.added.erase(change.member);
+  if (record.add_on == CommandHost::kMember) start_new_member(world, change.member);
 }
 
-/// The members take turns, because any of them may be cut off.
+/// A paused server is still running.
+bool is_server_running(const World& world, NodeId server) {
+  return world.is_up(server) && world.process(server)->role() != kDown;
+}
+
+std::vector<NodeId> hosts_of_command(World& world, const MemberChange& change) {
+  const CommandHost where = journal_of(world).cluster.host_of(change);
+  const bool is_own = where == CommandHost::kMember || (where == CommandHost::kMemberIfUp &&
+                                                        is_server_running(world, change.member));
+  std::vector<NodeId> hosts =
+      is_own ? std::vector{change.member} : members_other_than(world, change.member);
+  std::erase_if(hosts, [&](NodeId n) { return !is_available(world, n, {}); });
+  return hosts;
+}
+
+void note_failure(World& world, MemberChange& change, Time attempted_at, std::string error) {
+  constexpr Duration kPause = 500_ms;
+  change.failed_at = attempted_at;
+  change.error = std::move(error);
+  change.next_attempt_at = world.now() + kPause;
+}
+
+/// Several hosts take turns, because any of them may be cut off.
 void attempt_change(World& world, MemberChange& change) {
   using Kind = RunClusterCommand::Kind;
-  std::vector<NodeId> hosts = members_other_than(world, change.member);
-  std::erase_if(hosts, [&](NodeId n) { return !is_available(world, n, {}); });
-  if (hosts.empty()) return void(change.error = "no other member was running");
-  change.ticket = ++journal_of(world).cluster.last_ticket;
-  change.attempted_at = world.now();
-  world.inject(
-      hosts[change.attempts++ % hosts.size()], ServiceId{},
-      RunClusterCommand{*change.ticket, change.adds ? Kind::kAdd : Kind::kRemove, change.member});
+  const std::vector<NodeId> hosts = hosts_of_command(world, change);
+  if (hosts.empty())
+    return note_failure(world, change, world.now(), "no server that could run it was running");
+  const NodeId host = hosts[change.attempts++ % hosts.size()];
+  ServerJournal& journal = journal_of(world);
+  change.attempt = {++journal.cluster.last_ticket, world.now(), host, journal.of(host).starts};
+  world.inject(host, ServiceId{},
+               RunClusterCommand{change.attempt->ticket, change.adds ? Kind::kAdd : Kind::kRemove,
+                                 change.member});
+}
+
+/// Returns nothing while the command may still be running.
+std::optional<MemberAnswer> outcome_of_attempt(World& world, const MemberChange::Attempt& attempt) {
+  ServerJournal& journal = journal_of(world);
+  if (auto answer = journal.cluster.collect(attempt.ticket)) return answer;
+  if (is_server_running(world, attempt.host) && journal.of(attempt.host).starts == attempt.starts &&
+      world.now() <= attempt.began_at + RunClusterCommand::kTimeout + 500_ms)
+    return std::nullopt;
+  return MemberAnswer{.error = "the server on which it ran has stopped"};
 }
 
 void advance_change(World& world, MemberChange& change) {
-  constexpr Duration kPause = 500_ms;
-  if (!change.has_begun) prepare_change(world, change);
-  const Duration passed = world.now() - change.attempted_at;
-  if (!change.ticket) {
-    if (change.attempts == 0 || passed >= kPause) attempt_change(world, change);
+  // The new server has to start before it can run the command.
+  if (!change.has_begun) {
+    prepare_change(world, change);
+    if (change.adds && journal_of(world).cluster.add_on == CommandHost::kMember) return;
+  }
+  if (!change.attempt) {
+    if (world.now() >= change.next_attempt_at) attempt_change(world, change);
     return;
   }
-  const std::optional<MemberAnswer> answer = journal_of(world).cluster.collect(*change.ticket);
-  if (!answer && passed <= RunClusterCommand::kTimeout + kPause) return;
-  change.ticket.reset();
-  change.attempted_at = world.now();
-  change.has_succeeded = answer && answer->facts;
-  change.error = answer ? answer->error : "the member on which it ran has stopped";
+  std::optional<MemberAnswer> answer = outcome_of_attempt(world, *change.attempt);
+  if (!answer) return;
+  const Time attempted_at = std::exchange(change.attempt, std::nullopt)->began_at;
+  if (answer->facts) change.has_succeeded = true, change.ended_at = answer->at;
+  else note_failure(world, change, attempted_at, std::move(answer->error));
   if (!change.adds) return;
   if (change.attempts == 1 || change.has_succeeded) start_new_member(world, change.member);
   if (change.has_succeeded) world.membership().admit(change.member);
 }
 
+/// Changes begin in their order, and two of the same server never overlap.
 std::optional<Duration> advance_changes(World& world, UnderWay& fault) {
-  std::vector<MemberChange>& changes = journal_of(world).cluster.changes;
-  const auto next = std::ranges::find(changes, false, &MemberChange::is_over);
-  if (next != changes.end() && next->record == fault.record) advance_change(world, *next);
+  ClusterRecord& record = journal_of(world).cluster;
+  std::set<NodeId> changing;
+  for (MemberChange& change : record.changes) {
+    if (change.is_over()) continue;
+    if (changing.size() == record.changes_at_once || !changing.insert(change.member).second) break;
+    if (change.record == fault.record) advance_change(world, change);
+  }
   const auto is_left = [&](const MemberChange& c) {
     return c.record == fault.record && !c.is_over();
   };
-  return std::ranges::any_of(changes, is_left) ? std::optional(50_ms) : std::nullopt;
+  return std::ranges::any_of(record.changes, is_left) ? std::optional(50_ms) : std::nullopt;
 }
 
 void abandon_changes(World& world, const UnderWay& fault) {

@@ -8,6 +8,7 @@
 #include "sim/base/parameters.h"
 #include "sim/programs/nodes/cpu_limit.h"
 #include "sim/programs/nodes/project_parameters.h"
+#include "sim/programs/servers/node/command_host.h"
 #include "sim/protocol/declared_actions.h"
 #include "sim/protocol/word_list.h"
 
@@ -57,7 +58,7 @@ struct Parameters {
   TextMap actions;
   Duration processing;
   bool ends_early = false, brief_audits = false, forks_python = false;
-  bool audits_episodes = false, reports_points = false, instant_recovery_syncs = false;
+  bool audits_episodes = false, instant_recovery_syncs = false;
   bool requires_strikes = false, test = false;
   RepeatAudit repeat_audit = RepeatAudit::kAuto;
   Duration setup_timeout;
@@ -65,6 +66,7 @@ struct Parameters {
   std::uint32_t segment = 16'384, padding = 0, append_block = 4096;
   bool merge_writes = true;
   CommandLine view, add_member, remove_member, upgrade;
+  CommandHost add_member_on = CommandHost::kOthers, remove_member_on = CommandHost::kOthers;
 
   bool changes_members() const { return add_member || remove_member; }
   /// A duty's name is its description, with or without the verb.
@@ -184,11 +186,18 @@ struct Parameters {
       "a command that prints a member's view of the cluster, such as its peers; in each audit, all "
       "members must print the same lines");
     p("add_member", add_member,
-      "a command that runs on a member, and adds the server $MEMBER to the cluster; it is repeated "
-      "until it exits with code 0");
+      "a command that adds the server $MEMBER to the cluster; it is repeated until it exits with "
+      "code 0");
+    p("add_member_on", add_member_on,
+      "where that command runs: on the `others` in turn, or on the new `member` after its start",
+      CommandHost::kOthers, CommandHost::kMember, kNotDrawn);
     p("remove_member", remove_member,
-      "a command that runs on a member, and removes the server $MEMBER from the cluster; it is "
-      "repeated until it exits with code 0");
+      "a command that removes the server $MEMBER from the cluster; it is repeated until it exits "
+      "with code 0");
+    p("remove_member_on", remove_member_on,
+      "where that command runs: on the `others` in turn, or on the `member` that leaves; with "
+      "`member_if_up`, the others take over while that one is not running",
+      CommandHost::kOthers, CommandHost::kMemberIfUp, kNotDrawn);
     p("upgrade", upgrade,
       "the command that starts the next version of a server, in place of `command`");
   }
@@ -226,10 +235,6 @@ struct Parameters {
     p("audits_episodes", audits_episodes,
       "whether the run ends with the audit of its last episode, regardless of `duration`, and "
       "stops its clients for each audit even if they cannot continue; swarms set it",
-      kNotDrawn);
-    p("reports_points", reports_points,
-      "whether the servers report their points even if no fault waits for one; a swarm sets it for "
-      "its random schedules, to learn from them",
       kNotDrawn);
     p("forks_python", forks_python,
       "whether a test command in Python that runs repeatedly is forked from an interpreter that "

@@ -88,6 +88,7 @@ void Server::on_log(Context& ctx, std::string_view line) {
   for (const auto& [text, role] : announcements_) {
     if (!line.contains(text)) continue;
     role_ = role;
+    if (role == kRoles[0].name) server_journal(ctx).cluster.leaders[ctx.true_now()] = ctx.self();
     announced_at_ = static_cast<std::uint64_t>(ctx.true_now().count() / (1_ms).count());
     return;
   }

@@ -94,6 +94,8 @@ void Server::on(Context& ctx, const Relaunch&) {
   journal.audits_episodes |= parameters_.audits_episodes;
   journal.is_audit_repeatable = parameters_.repeat_audit != RepeatAudit::kNever;
   journal.is_audit_harmless = parameters_.repeat_audit == RepeatAudit::kAlways;
+  journal.cluster.add_on = parameters_.add_member_on;
+  journal.cluster.remove_on = parameters_.remove_member_on;
   ServerRecord& record = journal.of(ctx.self());
   if (++record.starts == 1) {
     record.start_period = service_.health_check.schedule.start_period;

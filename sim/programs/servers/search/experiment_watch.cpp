@@ -7,9 +7,9 @@
 #include "sim/programs/servers/audit/episode_audits.h"
 #include "sim/programs/servers/checks/request_operations.h"
 #include "sim/programs/servers/checks/unstruck.h"
+#include "sim/programs/servers/faults/server_faults.h"
+#include "sim/programs/servers/node/point.h"
 #include "sim/programs/servers/search/experiments.h"
-#include "sim/programs/servers/search/point.h"
-#include "sim/programs/servers/search/schedule_rows.h"
 
 namespace seedbed::servers {
 
@@ -18,13 +18,13 @@ namespace {
 class WatchOfExperiments final : public detail::ExperimentWatch, public Observer {
  public:
   WatchOfExperiments(Run& run, std::span<const std::string> experiments)
-      : run_(run), plan_(run.as_written()->chaos), is_schedule_(experiments.empty()) {
-    if (is_schedule_) all_.emplace_back().episodes = {0, ~0U};
+      : run_(run), plan_(run.as_written()->chaos) {
     std::uint32_t episode = 0;
     for (const std::string& text : experiments) {
       Watched& watched = all_.emplace_back();
       watched.episodes.min = ++episode;
       for (const ExperimentStep& step : ExperimentStep::parse(text)) {
+        if (step.text(kDuringKey) == kDuringOperation) watched.aimed.push_back(watched.faults);
         ++(step.is_audit() ? episode : watched.faults);
         if (step.has(kSlowStartKey)) watched.slow_service = step.node().find(kSlowStartKey)->text;
       }
@@ -42,7 +42,7 @@ class WatchOfExperiments final : public detail::ExperimentWatch, public Observer
   void on_event(std::uint64_t, Time at, const Event& event, const PayloadHeader* payload,
                 std::uint64_t) override {
     const Duration passed = at - std::exchange(latest_event_, at);
-    if (on_audit && !is_schedule_ && reported_ != journal().episodes.passed)
+    if (on_audit && reported_ != journal().episodes.passed)
       reported_ = journal().episodes.passed, on_audit(records_until(nullptr));
     // No fault can strike during the set-up or the final reads.
     if (journal().phases.phase < Phase::kFaults || at > run_.scenario().clients_stop()) return;
@@ -57,9 +57,7 @@ class WatchOfExperiments final : public detail::ExperimentWatch, public Observer
   }
 
   std::vector<ExperimentRecord> records(const Result& result) const override {
-    if (!is_schedule_) return records_until(&result);
-    if (result.verdict == Verdict::kFail) return {};
-    return records_of_schedule(run_, all_[0].discoveries());
+    return records_until(&result);
   }
 
  private:
@@ -85,6 +83,7 @@ class WatchOfExperiments final : public detail::ExperimentWatch, public Observer
     Range<std::uint32_t> episodes;
     std::uint32_t faults = 0;
     std::vector<std::size_t> entries;  // There is one for each fault that the scenario accepts.
+    std::vector<std::size_t> aimed;    // The places in it of those that must meet an operation.
     std::string slow_service;
     Points points, stacks;
 
@@ -123,8 +122,7 @@ class WatchOfExperiments final : public detail::ExperimentWatch, public Observer
     std::size_t faults = 0;
     Time since = latest_event_;
     for (const FaultRecord& fault : run_.chaos().records()) {
-      const bool is_own = is_schedule_ || std::ranges::count(watched.entries, fault.entry) > 0;
-      if (fault.on.empty() || !is_own) continue;
+      if (fault.on.empty() || !std::ranges::contains(watched.entries, fault.entry)) continue;
       ++faults;
       since = fault.at;
     }
@@ -173,12 +171,30 @@ class WatchOfExperiments final : public detail::ExperimentWatch, public Observer
     for (const std::size_t i : watched.entries) {
       if (std::string why = why_entry_missed(run_, i); !why.empty()) return why;
     }
+    for (const std::size_t place : watched.aimed) {
+      if (!has_met_operation(watched.entries[place])) return "the operation had already ended";
+    }
     return "";
+  }
+
+  bool has_met_operation(std::size_t entry) const {
+    const std::vector<FaultRecord>& all = run_.chaos().records();
+    const auto own = std::ranges::find(all, entry, &FaultRecord::entry);
+    SEEDBED_ASSERT(own != all.end(), "a step that has struck has a record");
+    const auto is_changing = [&](const MemberChange& change) {
+      return all[change.record].at <= own->at &&
+             (!change.has_succeeded || own->at <= change.ended_at);
+    };
+    const auto is_upgrading = [&](const FaultRecord& fault) {
+      return (fault.info == &kUpgrade || fault.info == &faults::kRollingRestart) &&
+             own->at <= fault.until.value_or(Time::never());
+    };
+    return std::ranges::any_of(journal().cluster.changes, is_changing) ||
+           std::any_of(all.begin(), own, is_upgrading);
   }
 
   Run& run_;
   const ChaosPlan& plan_;
-  bool is_schedule_;  // The whole run then counts as one experiment.
   std::vector<Watched> all_;
   std::map<NodeId, bool> was_logging_;  // Whether its previous point was a line of its log.
   std::uint32_t reported_ = 0;          // The latest episode that `on_audit` knows of.
@@ -190,7 +206,7 @@ class WatchOfExperiments final : public detail::ExperimentWatch, public Observer
 
 std::unique_ptr<detail::ExperimentWatch> watch_experiments(
     Run& run, std::span<const std::string> experiments) {
-  if (experiments.empty() && !run.scenario().watches_points) return nullptr;
+  if (experiments.empty()) return nullptr;
   return std::make_unique<WatchOfExperiments>(run, experiments);
 }
 

@@ -10,7 +10,7 @@
 
 namespace seedbed::servers {
 
-/// `run` has not begun, and a swarm has given it these experiments, or else a random schedule.
+/// `run` has not begun, and a swarm has given it these experiments. Without any, it returns null.
 std::unique_ptr<detail::ExperimentWatch> watch_experiments(
     Run& run, std::span<const std::string> experiments);
 

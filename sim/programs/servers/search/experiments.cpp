@@ -2,8 +2,8 @@
 #include "sim/programs/servers/search/experiments.h"
 
 #include "sim/base/list_text.h"
+#include "sim/programs/servers/node/point.h"
 #include "sim/programs/servers/search/experiment_table.h"
-#include "sim/programs/servers/search/point.h"
 #include "sim/programs/servers/spec/commands.h"
 #include "sim/protocol/declared_actions.h"
 

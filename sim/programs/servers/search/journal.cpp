@@ -14,9 +14,8 @@
 #include "sim/programs/os/libdw.h"
 #include "sim/programs/servers/audit/episode_audits.h"
 #include "sim/programs/servers/checks/audited.h"
+#include "sim/programs/servers/node/point.h"
 #include "sim/programs/servers/search/conditions.h"
-#include "sim/programs/servers/search/point.h"
-#include "sim/programs/servers/search/schedule_rows.h"
 #include "sim/programs/servers/search/swarm_clients.h"
 #include "sim/programs/servers/search/variable_words.h"
 #include "sim/scenario/migration/migration.h"
@@ -33,10 +32,17 @@ bool has_random_schedule(const Scenario& scenario, std::uint64_t seed) {
          scenario.promise.repair.empty() && seed % kSeedsPerRandomSchedule == 0;
 }
 
+/// A program has far more log lines and bare return addresses than a sweep can try. Such a point
+/// stays new while many of them are waiting, and gets its rows when an experiment reaches it again.
+bool is_plentiful_point(std::string_view name) {
+  const PointName point(name);
+  return point.call == PointName::Call::kLog || point.has_address();
+}
+
 class Journal final : public detail::ExperimentJournal {
  public:
-  Journal(Scenario scenario, Pilot pilot, Shard shard)
-      : scenario_(std::move(scenario)), pilot_(std::move(pilot)), shard_(shard) {
+  Journal(Scenario scenario, Pilot pilot, Shard shard, int cheap_boots)
+      : scenario_(std::move(scenario)), pilot_(std::move(pilot)), cheap_boots_(cheap_boots) {
     for (const SwarmItem& item : scenario_.swarm) {
       if (item.chance != Probability::percent(100)) continue;
       excluded_.insert(excluded_.end(), item.without.begin(), item.without.end());
@@ -64,8 +70,7 @@ class Journal final : public detail::ExperimentJournal {
       constexpr std::string_view kFirstUse = "first use: ";
       if (const auto at = record.trigger.find(kFirstUse); at != std::string::npos && !find(record))
         record.trigger.replace(at, kFirstUse.size(), "after more load: ");
-      adopt(record, shard_.has(key_of(record)));
-      learn(record);
+      add_results(record, /*limits_backlog=*/false);
       if (Row* const row = find(record)) row->earlier_strikes = row->record.strikes;
     }
     for (Row& row : rows_) {
@@ -91,6 +96,12 @@ class Journal final : public detail::ExperimentJournal {
     // At least every second hand has the settings of its own seed, so that they keep varying.
     std::optional<std::uint64_t> like =
         has_borrowed_ && repeats_ ? std::optional(seed) : std::nullopt;
+    // A sweep of a heavy system may have time for only a few boots.
+    if (cheap_boots_ > 0) {
+      --cheap_boots_;
+      if (const std::uint64_t cheap = seed_with_few_clients(scenario_, seed); cheap != seed)
+        like = cheap;
+    }
     while (taken.size() < size_of_hand(like.value_or(seed))) {
       Row* const row = choose(taken, seed, like);
       if (row == nullptr) break;
@@ -114,37 +125,22 @@ class Journal final : public detail::ExperimentJournal {
   }
 
   void complete(const Hand& hand, std::vector<ExperimentRecord>& records) const override {
-    const bool is_schedule = hand.records.empty();
-    SEEDBED_ASSERT(is_schedule || records.size() == hand.records.size(),
-                   "each experiment has one record");
+    SEEDBED_ASSERT(records.size() == hand.records.size(), "each experiment has one record");
     for (std::size_t i = 0; i < records.size(); ++i) {
-      if (!is_schedule) records[i].add(hand.records[i]);
+      records[i].add(hand.records[i]);
       for (const std::string& text : std::exchange(records[i].discoveries, {})) {
         Discovery found = Discovery::decode(text).value();
         found.name = generalized(found.name, pilot_.variable_parts);
         found.build = build_;
         found.like = hand.like;
-        found.conditions = is_schedule ? 0 : hand.conditions[i];
+        found.conditions = hand.conditions[i];
         if (points_.novelty_of(found.name, found.is_recovering, hand.known_points))
           records[i].discoveries.push_back(found.encode());
       }
     }
-    if (is_schedule) std::erase_if(records, [&](const auto& r) { return !leads_to_rows(hand, r); });
   }
 
-  void learn(const ExperimentRecord& record) override {
-    adopt(record, true);
-    Row* const row = find(record);
-    if (row == nullptr) return;  // The program no longer has its point.
-    if (row->own.pending > 0) row->count({.pending = -1});
-    row->count({.strikes = record.strikes, .misses = record.misses});
-    if (row->origin != nullptr) reconsider(*row->origin, record);
-    // A failure stays on record until the row passes, so that the next sweep begins with it.
-    if (record.outcome == Outcome::kPassed && record.strikes > 0) row->record.outcome = {};
-    row->record.add(record);
-    if (record.strikes > 0) row->failed_earlier = false;
-    for (const std::string& text : record.discoveries) add_discovery(*row, text);
-  }
+  void learn(const ExperimentRecord& record) override { add_results(record, repeats_); }
 
   std::vector<ExperimentRecord> records() const override {
     std::vector<ExperimentRecord> all;
@@ -205,6 +201,7 @@ class Journal final : public detail::ExperimentJournal {
     bool is_ours = true, failed_earlier = false;
     std::int64_t earlier_strikes = -1;  // It is negative if no earlier sweep had the row.
     Origin* origin = nullptr;
+    bool is_in_backlog = false;  // It is untried, and at a plentiful point.
     std::uint32_t deals = 0;
     /// A long experiment waits as if its kind had already had this many tries.
     std::int64_t handicap = expected_length(experiment.steps).count() / (10_s).count();
@@ -236,7 +233,7 @@ class Journal final : public detail::ExperimentJournal {
     Experiment experiment;
   };
   static constexpr std::size_t kExperimentsPerBoot = 8, kExperimentsOfBusyBoot = 3,
-                               kMostRows = 10'000;
+                               kMostRows = 10'000, kLongestBacklog = 64;
 
   /// The key selects the shard, whose stored journal has the row.
   static std::uint64_t key_of(const ExperimentRecord& record) {
@@ -276,22 +273,18 @@ class Journal final : public detail::ExperimentJournal {
     by_key_[key_of(record)] = &rows_.back();
   }
 
-  /// Some points never get a row, such as the requests of an adapter, and so they stay new.
-  bool leads_to_rows(const Hand& hand, const ExperimentRecord& record) const {
-    const std::optional<Experiment> context = experiment_of_schedule(record);
-    return context && std::ranges::any_of(record.discoveries, [&](const std::string& text) {
-             const Discovery found = Discovery::decode(text).value();
-             const auto novelty =
-                 points_.novelty_of(found.name, found.is_recovering, hand.known_points);
-             return novelty && !novelty->empty() &&
-                    !experiments_at(scenario_, pilot_, *context, found, *novelty).empty();
-           });
-  }
-
-  /// Adds a row from a random schedule, unless the promise has ruled those out since.
-  void adopt(const ExperimentRecord& record, bool is_ours) {
-    if (!has_random_schedule(scenario_, 0) || rows_.empty() || rows_.size() >= kMostRows) return;
-    if (auto experiment = experiment_of_schedule(record)) add(std::move(*experiment), is_ours);
+  void add_results(const ExperimentRecord& record, bool limits_backlog) {
+    Row* const row = find(record);
+    if (row == nullptr) return;  // The program no longer has its point.
+    if (record.strikes + record.misses > 0) backlog_ -= std::exchange(row->is_in_backlog, false);
+    if (row->own.pending > 0) row->count({.pending = -1});
+    row->count({.strikes = record.strikes, .misses = record.misses});
+    if (row->origin != nullptr) reconsider(*row->origin, record);
+    // A failure stays on record until the row passes, so that the next sweep begins with it.
+    if (record.outcome == Outcome::kPassed && record.strikes > 0) row->record.outcome = {};
+    row->record.add(record);
+    if (record.strikes > 0) row->failed_earlier = false;
+    for (const std::string& text : record.discoveries) add_discovery(*row, text, limits_backlog);
   }
 
   /// Something else in its run may have led to a point, such as the clocks of that seed. So rows
@@ -309,13 +302,15 @@ class Journal final : public detail::ExperimentJournal {
     if (!was_futile && is_futile()) points_.forget(origin.point, origin.is_recovering);
   }
 
-  void add_discovery(Row& row, const std::string& text) {
+  void add_discovery(Row& row, const std::string& text, bool limits_backlog) {
     std::optional<Discovery> found = Discovery::decode(text);
     if (found) found->name = file_names_.name_for(found->name, found->like.value_or(0));
     const auto novelty =
         found ? points_.novelty_of(found->name, found->is_recovering) : std::nullopt;
     if (!novelty || rows_.size() >= kMostRows) return;
     if (found->build != build_ && PointName(*novelty).has_address()) return;
+    const bool is_plentiful = is_plentiful_point(*novelty);
+    if (is_plentiful && limits_backlog && backlog_ >= kLongestBacklog) return;
     const std::string call(split_at_caller(found->name).first);
     if (call != found->name && points_.novelty_of(call, found->is_recovering)) return;
     const std::size_t first = rows_.size();
@@ -328,7 +323,10 @@ class Journal final : public detail::ExperimentJournal {
     points_.add(found->name, found->is_recovering);
     row.record.discoveries.push_back(found->encode());
     origins_.push_back({*novelty, found->is_recovering, found->like, row.key});
-    for (std::size_t i = first; i < rows_.size(); ++i) rows_[i].origin = &origins_.back();
+    for (std::size_t i = first; i < rows_.size(); ++i) {
+      rows_[i].origin = &origins_.back();
+      backlog_ += rows_[i].is_in_backlog = is_plentiful && rows_[i].is_ours;
+    }
   }
 
   /// Returns the row's experiment with all the steps of one try.
@@ -405,7 +403,6 @@ class Journal final : public detail::ExperimentJournal {
 
   Scenario scenario_;
   Pilot pilot_;
-  Shard shard_;
   std::set<std::string> omissions_;
   std::vector<std::string> excluded_;
   std::set<std::string_view> dropped_;  // Those of them that have cost a row.
@@ -417,6 +414,8 @@ class Journal final : public detail::ExperimentJournal {
   LaterFileNames file_names_;
   KnownPoints points_;       // Those that have rows.
   std::uint64_t build_ = 0;  // A hash of the stacks of the pilot run.
+  std::size_t backlog_ = 0;
+  int cheap_boots_;  // How many of the next hands avoid the settings with many clients.
   std::uint64_t dealt_ = 0, seeds_since_schedule_ = 0;
   bool repeats_ = true, has_walks_ = false;
   bool has_borrowed_ = false;  // Whether the previous hand has had another seed's settings.
@@ -426,7 +425,7 @@ class Journal final : public detail::ExperimentJournal {
 
 std::unique_ptr<detail::ExperimentJournal> make_journal(const Scenario& scenario,
                                                         const Pilot& pilot, Shard shard) {
-  return std::make_unique<Journal>(scenario, pilot, shard);
+  return std::make_unique<Journal>(scenario, pilot, shard, 2);
 }
 
 std::optional<std::vector<std::string>> experiments_of_seed(const Scenario& scenario,
@@ -434,7 +433,7 @@ std::optional<std::vector<std::string>> experiments_of_seed(const Scenario& scen
                                                             std::uint64_t seed) {
   if (has_random_schedule(scenario, seed)) return std::nullopt;
   // It takes one of the first hands of a sweep, so that not every seed has the severe outages.
-  Journal journal(scenario, pilot, {});
+  Journal journal(scenario, pilot, {}, 0);
   for (std::uint64_t earlier = seed / kSeedsPerRandomSchedule % 8; earlier > 0; --earlier)
     journal.deal(seed);
   return journal.deal(seed).experiments;

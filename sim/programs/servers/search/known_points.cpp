@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "sim/programs/servers/search/point.h"
+#include "sim/programs/servers/node/point.h"
 
 namespace seedbed::servers {
 

@@ -11,9 +11,11 @@
 #include "sim/programs/nodes/log.h"
 #include "sim/programs/servers/audit/episode_audits.h"
 #include "sim/programs/servers/audit/phases.h"
+#include "sim/programs/servers/audit/stuck_changes.h"
 #include "sim/programs/servers/checks/audited.h"
 #include "sim/programs/servers/checks/request_operations.h"
 #include "sim/programs/servers/faults/server_faults.h"
+#include "sim/programs/servers/node/parameters.h"
 #include "sim/programs/servers/node/server_journal.h"
 #include "sim/programs/servers/search/catch_up.h"
 #include "sim/programs/servers/search/conflicts.h"
@@ -31,7 +33,8 @@ namespace {
 
 constexpr Duration kLoadTime = 4_s, kLongestWait = 12_s;
 /// In a recording, these stand where the line of a point has its context.
-constexpr int kLineOfOrder = 100, kLineOfThreads = 101, kLineOfFailure = 102, kLineOfVariable = 103;
+constexpr int kLineOfOrder = 100, kLineOfThreads = 101, kLineOfFailure = 102, kLineOfVariable = 103,
+              kLineOfAddition = 104, kLineOfRemoval = 105;
 
 /// Returns how long it takes until the condition holds, or zero if it does not within the limit.
 Duration time_until(Run& run, const auto& holds, Duration limit = kLongestWait) {
@@ -128,6 +131,20 @@ void measure_outage(Run& run, Pilot& pilot, PointCounter& counter) {
   counter.begin(Pilot::Context::kRecovery, restarted, "", victim);
   pilot.boot = time_until(
       run, [&] { return server_journal(run.world()).of(victim).last_served > restarted; });
+}
+
+/// Adds the spare and removes it again. Without one, the last member leaves and returns.
+void measure_member_changes(Run& run, Pilot& pilot) {
+  const Scenario& s = run.scenario();
+  const auto with = bind_parameters<Parameters>(s.parameters);
+  const bool adds_first = with.add_member && s.spares > 0;
+  if (!adds_first && s.nodes == 1) return;
+  for (const bool adds : {adds_first, !adds_first}) {
+    if (run.over() || !(adds ? with.add_member : with.remove_member)) return;
+    const auto length = measure_change(run, {s.nodes + (adds_first ? 1 : 0)}, adds);
+    if (!length) return;
+    (adds ? pilot.addition : pilot.removal) = length;
+  }
 }
 
 /// An expired token matters only to a caller that sends one.
@@ -256,6 +273,8 @@ std::shared_ptr<const Scenario> pilot_scenario(const Scenario& scenario) {
       std::ssize(detail::action_names(scenario.protocol->parameters, scenario.parameters));
   pilot->duration = kLoadTime + kLongestWait * (actions + 3) +
                     (scenario.application ? scenario.duration : clients_start(scenario) - Time{});
+  if (bind_parameters<Parameters>(scenario.parameters).changes_members())
+    pilot->duration += kLongestMeasurement * 2;
   return pilot;
 }
 
@@ -296,6 +315,10 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   run.observe(nullptr);
   counter.begin({}, {});
   add_likely_errors(run, pilot);
+  if (bind_parameters<Parameters>(scenario.parameters).changes_members()) {
+    on_stage("the changes of the members");
+    measure_member_changes(run, pilot);
+  }
   pilot.is_audit_repeatable = is_audit_repeatable(run, pilot);
   pilot.catches_up = runs_commands(scenario.workload) && catches_up_on_timers(run.world());
   on_stage("the names of files with another seed");
@@ -326,6 +349,8 @@ std::string encode_pilot(const Pilot& pilot) {
   for (const NodeId n : pilot.threaded) bytes += fmt::format("{} {}\n", kLineOfThreads, n.value);
   for (const std::string& part : pilot.variable_parts)
     bytes += fmt::format("{} {}\n", kLineOfVariable, part);
+  if (pilot.addition) bytes += fmt::format("{} {}\n", kLineOfAddition, pilot.addition->count());
+  if (pilot.removal) bytes += fmt::format("{} {}\n", kLineOfRemoval, pilot.removal->count());
   if (!pilot.failed_check.empty())
     bytes += fmt::format("{} {}\n", kLineOfFailure, pilot.failed_check);
   return bytes;
@@ -351,6 +376,10 @@ Pilot decode_pilot(const std::string& bytes) {
     }
     if (std::string part; context == kLineOfVariable && std::getline(in.ignore(), part)) {
       pilot.variable_parts.insert(part);
+      continue;
+    }
+    if (context == kLineOfAddition || context == kLineOfRemoval) {
+      (context == kLineOfAddition ? pilot.addition : pilot.removal) = Duration(number());
       continue;
     }
     if (context == kLineOfThreads) {

@@ -1,11 +1,12 @@
 // A pilot run records real servers once, so that a swarm can suit its faults to them. It watches
-// them boot, serve and run each action, crashes one, and restarts it. The result depends only on
-// the scenario.
+// them boot, serve and run each action, crashes one, restarts it, and changes the members. The
+// result depends only on the scenario.
 #pragma once
 
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -69,7 +70,8 @@ struct Pilot {
   std::vector<NodeId> threaded = {};  // The servers whose threads can be switched.
   std::string failed_check =
       {};  // It has failed in the first audit, which no other can have upset.
-  std::set<std::string> variable_parts = {};  // See variable_words.h.
+  std::set<std::string> variable_parts = {};            // See variable_words.h.
+  std::optional<Duration> addition = {}, removal = {};  // Of a member, if that has succeeded.
 };
 
 }  // namespace seedbed::detail

@@ -7,8 +7,8 @@
 
 #include "sim/interfaces/packets.h"
 #include "sim/programs/nodes/log.h"
+#include "sim/programs/servers/node/point.h"
 #include "sim/programs/servers/search/pilot.h"
-#include "sim/programs/servers/search/point.h"
 
 namespace seedbed::servers {
 

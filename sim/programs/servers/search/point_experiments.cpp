@@ -4,8 +4,8 @@
 #include <sstream>
 #include <tuple>
 
+#include "sim/programs/servers/node/point.h"
 #include "sim/programs/servers/search/experiment_table.h"
-#include "sim/programs/servers/search/point.h"
 #include "sim/programs/servers/traffic/forgery.h"
 
 namespace seedbed::servers {

@@ -14,6 +14,20 @@ static void add_loss(ExperimentTable& t, const std::string& target, const std::s
   t.rows.back().is_required = true;
 }
 
+/// A follower has to be away for longer than its election timeout to disturb the others.
+static void add_minority_faults(ExperimentTable& t) {
+  const bool knows_followers =
+      t.scenario.protocol->network_servers->knows_role(t.scenario.parameters, "follower");
+  for (const char* fault : {"isolate", "pause", "crash"}) {
+    t.rows.push_back(
+        {Experiment::List::kOutages,
+         "a minority",
+         fault,
+         {ExperimentTable::step(fault, knows_followers ? "follower" : "random", t.failover * 4)}});
+    t.rows.back().is_required = true;
+  }
+}
+
 void add_promise_experiments(ExperimentTable& t) {
   const Scenario& s = t.scenario;
   if (const std::uint32_t most = s.promise.survives.value_or(0); most > 0) {
@@ -25,6 +39,7 @@ void add_promise_experiments(ExperimentTable& t) {
       add_loss(t, group.name, fmt::format("random({} {})", lost, group.name));
     }
   }
+  if (s.promise.interruption) add_minority_faults(t);
   // A series of failed calls shows both what the caller keeps, and how often it retries.
   if (bind_parameters<Parameters>(s.parameters).leaks != Exits::kForbid &&
       std::ranges::count(s.slo, Objective::Metric::kAmplification, &Objective::metric) == 0)

@@ -6,10 +6,10 @@
 #include "sim/programs/program_runtime.h"
 #include "sim/programs/servers/node/parameters.h"
 #include "sim/programs/servers/search/experiment_watch.h"
+#include "sim/programs/servers/search/failure_details.h"
 #include "sim/programs/servers/search/journal.h"
 #include "sim/programs/servers/search/pilot.h"
-#include "sim/programs/servers/search/race_story.h"
-#include "sim/programs/servers/search/server_story.h"
+#include "sim/programs/servers/search/simpler_steps.h"
 #include "sim/programs/servers/search/steps.h"
 #include "sim/programs/servers/search/swarm_actions.h"
 #include "sim/programs/servers/search/swarm_clients.h"
@@ -17,6 +17,8 @@
 #include "sim/programs/servers/search/test_details.h"
 #include "sim/programs/servers/spec/application.h"
 #include "sim/programs/servers/spec/commands.h"
+#include "sim/programs/servers/why/race_story.h"
+#include "sim/programs/servers/why/server_story.h"
 
 namespace seedbed::servers {
 
@@ -89,7 +91,6 @@ class SearchOfServers final : public programs::ProgramSearch {
     auto drawn = servers::draw_experiments(s, pilot != nullptr ? *pilot : Pilot{}, seed, without,
                                            experiments);
     if (drawn) out = std::move(*drawn);
-    else out.settings = {{"with.reports_points", "true"}};
     draw_sizes(s, SwarmDraws(seed), out);
     draw_bursts(s, SwarmDraws(seed), out);
     out.settings_for_drawn_disk = {{"with.instant_recovery_syncs", "true"}};
@@ -120,8 +121,13 @@ class SearchOfServers final : public programs::ProgramSearch {
   std::vector<Choices> choices_of(const std::shared_ptr<const Scenario>& s) const override {
     return choices_of_races(s);
   }
-  void add_details(const Run& run, RunDetails& details) const override {
+  void add_details(const Run& run, const Result& result, RunDetails& details) const override {
     if (is_single_test(run.scenario())) add_test_details(run, details);
+    else if (result.verdict == Verdict::kFail) add_failure_details(run, result, details);
+  }
+  void simplify(const std::string& experiment,
+                const std::function<bool(const std::string&)>& still_fails) const override {
+    simplify_experiment(experiment, still_fails);
   }
   bool is_one_test(const Scenario& s) const override { return is_single_test(s); }
   bool explain(const std::shared_ptr<const Scenario>& s, const Violation& violation,

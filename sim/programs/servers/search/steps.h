@@ -7,6 +7,8 @@
 // Its `audits: brief` sets `with.brief_audits`.
 // The step `{ slow_start: SERVICE }` stands for `with.slow_start` and some load after that boot.
 // Likewise, a step with `during: warmup` stands for a fault in the boot and some load after it.
+// One with `during: operation` counts as injected only within a change of the members or an
+// upgrade.
 #pragma once
 
 #include <cstdint>
@@ -66,7 +68,8 @@ class ExperimentStep {
 Duration expected_length(std::span<const ExperimentStep> steps);
 
 inline constexpr std::string_view kLikeKey = "like", kSlowStartKey = "slow_start",
-                                  kAuditsKey = "audits", kDuringKey = "during";
+                                  kAuditsKey = "audits", kDuringKey = "during",
+                                  kDuringOperation = "operation";
 /// The id of the entry of `chaos` that `during: warmup` yields.
 inline constexpr std::string_view kFaultOfWarmup = "swarm-warmup";
 /// Returns the value of `like`. Throws CannotRun if it is no seed, or if the experiments disagree.

@@ -66,10 +66,12 @@ void add_entries(const Scenario& scenario, std::span<const std::string> experime
         drawn.duration += BootState::kTimeAfterSlowStart * 6;  // It limits the boot.
         step = ExperimentTable::end_of_load(2_s);
       }
+      if (!is_first && step.text(kDuringKey) == kDuringOperation) step = step.without(kDuringKey);
       if (step.has(kDuringKey)) {
         if (!entries.empty() || step.text(kDuringKey) != "warmup") {
           throw CannotRun(fmt::format(
-              "--experiment {}: `during` can only be `warmup`, in the first step of the run",
+              "--experiment {}: `during` can only be `warmup`, in the first step of the run, or "
+              "`operation`, in a step that follows one",
               text));
         }
         entries.push_back(to_line(step.without(kDuringKey).led_by("id", kFaultOfWarmup).node()));

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/programs/servers/search/point.h"
+#include "sim/programs/servers/node/point.h"
 
 namespace seedbed::servers {
 

@@ -31,14 +31,6 @@ def fails_after_a_pause():
             status = 500
 
 
-def writes_after_a_pause():
-    while True:
-        began = time.monotonic()
-        serve_one(lambda path: 200)
-        if time.monotonic() - began > 1:
-            open("/data/late", "w").close()
-
-
 def fails_if_killed_while_dirty():
     """It is dirty for a moment in each request, but only if $RARE is set."""
     def status(path):

@@ -1,4 +1,4 @@
-#include "sim/programs/servers/search/identifier_story.h"
+#include "sim/programs/servers/why/identifier_story.h"
 
 #include <algorithm>
 #include <set>

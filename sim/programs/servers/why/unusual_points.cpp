@@ -1,4 +1,4 @@
-#include "sim/programs/servers/search/unusual_points.h"
+#include "sim/programs/servers/why/unusual_points.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/programs/servers/search/point.h"
+#include "sim/programs/servers/node/point.h"
 #include "sim/programs/servers/spec/commands.h"
 #include "sim/run/figures/figures.h"
 #include "sim/run/result.h"

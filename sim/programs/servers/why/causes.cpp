@@ -1,4 +1,4 @@
-#include "sim/programs/servers/search/causes.h"
+#include "sim/programs/servers/why/causes.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "sim/programs/servers/search/server_story.h"
+#include "sim/programs/servers/why/server_story.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -17,12 +17,12 @@
 #include "sim/programs/servers/checks/single_test.h"
 #include "sim/programs/servers/faults/server_faults.h"
 #include "sim/programs/servers/node/server_journal.h"
-#include "sim/programs/servers/search/causes.h"
-#include "sim/programs/servers/search/identifier_story.h"
-#include "sim/programs/servers/search/log_excerpts.h"
-#include "sim/programs/servers/search/race_story.h"
-#include "sim/programs/servers/search/unusual_points.h"
 #include "sim/programs/servers/spec/commands.h"
+#include "sim/programs/servers/why/causes.h"
+#include "sim/programs/servers/why/identifier_story.h"
+#include "sim/programs/servers/why/log_excerpts.h"
+#include "sim/programs/servers/why/race_story.h"
+#include "sim/programs/servers/why/unusual_points.h"
 #include "sim/run/figures/figures.h"
 
 namespace seedbed::servers {

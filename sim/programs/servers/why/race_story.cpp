@@ -1,4 +1,4 @@
-#include "sim/programs/servers/search/race_story.h"
+#include "sim/programs/servers/why/race_story.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/programs/servers/search/log_excerpts.h"
+#include "sim/programs/servers/why/log_excerpts.h"
 #include "sim/run/run.h"
 
 namespace seedbed::servers {

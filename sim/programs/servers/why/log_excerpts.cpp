@@ -1,4 +1,4 @@
-#include "sim/programs/servers/search/log_excerpts.h"
+#include "sim/programs/servers/why/log_excerpts.h"
 
 #include <algorithm>
 #include <set>

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/programs/servers/search/log_excerpts.h"
 #include "sim/programs/servers/traffic/traffic.h"
+#include "sim/programs/servers/why/log_excerpts.h"
 
 namespace seedbed::servers {
 
