@@ -9,6 +9,7 @@
 #include <set>
 
 #include "sim/check/temporal/point_pattern.h"
+#include "sim/programs/servers/search/experiment_table.h"
 #include "sim/programs/servers/search/experiments.h"
 #include "sim/programs/servers/search/promise_filter.h"
 #include "sim/programs/servers/search/swarm_clients.h"
@@ -225,6 +226,20 @@ TEST_F(Journals, LogLinesGetRowsOnlyAsFastAsTheseAreTried) {
   play(12);
   EXPECT_GT(rows_for("log "), 0U);
   EXPECT_GE(rows_for("unlink /data/"), 200U) << "other points have no such limit";
+}
+
+TEST_F(Journals, EachChangeOfTheMembersIsUndoneOnce) {
+  const Scenario scenario = read("nodes: 3\nspares: 1").scenario.value();
+  const auto undone = [&](const std::string& steps) {
+    const servers::Experiment e = {
+        .trigger = "", .fault = "", .steps = servers::ExperimentStep::parse(steps)};
+    const auto all = servers::with_initial_members({scenario, pilot_}, e).steps;
+    return servers::ExperimentStep::text_of(std::span(all).subspan(e.steps.size()));
+  };
+  EXPECT_EQ(undone("[{ add_member: n4 }, { remove_member: leader }]"),
+            "[audit, { add_member: [n1, n2, n3] }, audit, { remove_member: [n4] }]");
+  EXPECT_EQ(undone("[{ remove_member: random }, { add_member: it }]"), "[]");
+  EXPECT_EQ(undone("[{ remove_member: leader }, audit, { add_member: [n1, n2, n3] }]"), "[]");
 }
 
 TEST_F(Journals, OnlyLaterBootsHaveManyClients) {

@@ -12,6 +12,7 @@ with:
   needs: { consul: micromamba install -c conda-forge consul }
   roles: { leader: entering leader state, follower: entering follower state }
   warmup: 6s
+  recovery: 60s  # The gossip layer retries a failed server only every 30 s.
 nodes: 3
 spares: 1
 duration: 55s

@@ -3,7 +3,11 @@
 export CONSUL_HTTP_ADDR="$ADDRESS:8500"
 peers() { consul operator raft list-peers "$@"; }
 case $1 in
-  view) list=$(peers -stale) && echo "$list" | awk 'NR > 1 { print $2, $3, $5 }' ;;
+  # The leader removes a server that seems dead. When that returns, it needs a while to regain its vote.
+  view)
+    list=$(peers -stale) && echo "$list" | grep -q "^$NODE .* true " &&
+      echo "$list" | awk 'NR > 1 { print $2, $3, $5 }'
+    ;;
   # The new server joins by itself, and the leader gives it a vote once it is stable.
   add) peers | grep "^$MEMBER .* true " ;;
   remove)

@@ -29,7 +29,9 @@ struct ExperimentTable {
     return why_beyond_promise(scenario, steps).empty();
   }
   /// Returns the selector `leader`, or `random` if the scenario cannot tell who leads.
-  std::string leader() const;
+  std::string leader() const { return role_or_random("leader"); }
+  std::string follower() const { return role_or_random("follower"); }
+  std::string role_or_random(std::string_view role) const;
   /// The declared actions other than the repair, each with the time that its effects may take.
   std::vector<std::pair<std::string, Range<Duration>>> actions() const;
   /// Whether the service is a stock database or broker that the code under test uses.

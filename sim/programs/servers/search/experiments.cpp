@@ -191,11 +191,9 @@ bool ExperimentTable::is_dependency(const ServiceSpec& service) const {
           !std::ranges::all_of(scenario.application->services, is_stock_server));
 }
 
-std::string ExperimentTable::leader() const {
-  const Protocol& protocol = *scenario.protocol;
-  const std::string_view role = protocol.roles[0].name;
-  return std::string(protocol.network_servers->knows_role(scenario.parameters, role) ? role
-                                                                                     : "random");
+std::string ExperimentTable::role_or_random(std::string_view role) const {
+  const bool is_known = scenario.protocol->network_servers->knows_role(scenario.parameters, role);
+  return std::string(is_known ? role : "random");
 }
 
 std::vector<std::pair<std::string, Range<Duration>>> ExperimentTable::actions() const {

@@ -19,19 +19,12 @@ std::string first_spare(const ExperimentTable& t) {
   return t.scenario.node_names()({t.scenario.nodes + 1});
 }
 
-/// Returns the servers that the steps add or remove, as they name them.
-std::vector<std::string> subjects_of(std::span<const ExperimentStep> steps,
-                                     const FaultInfo& fault) {
-  std::vector<std::string> all;
-  for (const ExperimentStep& step : steps) {
-    if (step.has(fault.name)) all.push_back(step.text(fault.name));
-  }
-  return all;
-}
-
 /// Returns by how many members the steps enlarge the cluster.
 std::ptrdiff_t growth_of(std::span<const ExperimentStep> steps) {
-  return std::ssize(subjects_of(steps, kAddMember)) - std::ssize(subjects_of(steps, kRemoveMember));
+  const auto count = [&](const FaultInfo& fault) {
+    return std::ranges::count_if(steps, [&](const ExperimentStep& s) { return s.has(fault.name); });
+  };
+  return count(kAddMember) - count(kRemoveMember);
 }
 
 bool is_upgrade(const ExperimentStep& step) {
@@ -43,7 +36,9 @@ Duration span_of(const ExperimentTable& t, std::span<const ExperimentStep> steps
   if (is_upgrade(steps[0])) {
     const std::string who = steps[0].text(kUpgrade.name);
     const std::uint32_t all = t.scenario.nodes;
-    return (t.boot + 1_s) * (who == "random" ? 1 : who == "majority" ? all / 2 + 1 : all);
+    return t.pilot.upgrade.value_or(t.boot + 1_s) * (who == "random"     ? 1
+                                                     : who == "majority" ? all / 2 + 1
+                                                                         : all);
   }
   Duration span;
   for (const ExperimentStep& step : steps) {
@@ -84,10 +79,13 @@ void add_operation(ExperimentTable& t, const std::string& name,
   // A new member may start and catch up only after the command has succeeded.
   for (const bool is_within : {true, false}) {
     if (!is_within && !steps.back().has(kAddMember.name)) break;
-    const std::string leader = t.leader();
+    // No selector of a role finds a leader that is leaving.
+    const bool leaves = is_within && steps.back().text(kRemoveMember.name) == "leader";
+    const std::string leader = leaves ? "it" : t.leader();
     if (t.scenario.nodes > 1)
-      add(is_within, leader, "isolate", ExperimentTable::step("isolate", leader, t.failover * 3));
-    add(is_within, leader, "sigkill",
+      add(is_within, t.leader(), "isolate",
+          ExperimentTable::step("isolate", leader, t.failover * 3));
+    add(is_within, t.leader(), "sigkill",
         ExperimentTable::step("sigkill", leader, ExperimentTable::kBlink));
     add(is_within, "random", "crash", ExperimentTable::step("crash", "random", t.failover));
   }
@@ -130,7 +128,7 @@ void add_overlapping_changes(ExperimentTable& t) {
         "the removal of two members (it needs five `nodes`, or `promise.faults: all`)"));
   }
   add_operation(t, "remove two members",
-                {Step(kRemoveMember.name, t.leader()), then(kRemoveMember, "random")}, true);
+                {Step(kRemoveMember.name, t.follower()), then(kRemoveMember, t.leader())}, true);
   add_plain_operation(
       t, "remove two members while a third is down",
       {ExperimentTable::step("crash", name(3), t.failover * 4),
@@ -208,11 +206,21 @@ void add_member_experiments(ExperimentTable& t) {
 
 Experiment with_initial_members(const ExperimentTable& t, Experiment e) {
   if (e.place == Experiment::Place::kLast || !t.pilot.is_audit_repeatable) return e;
-  std::vector<std::string> spares = subjects_of(e.steps, kAddMember), initial;
-  const auto returned = std::erase(spares, "it");
+  // The steps that undo a change name a list, and an experiment may repeat those of another one.
+  std::vector<std::string> spares, initial;
+  bool has_vacancy = false;
+  for (const ExperimentStep& step : e.steps) {
+    if (const YamlNode* const added = step.node().find(kAddMember.name)) {
+      if (added->is_list() || added->text == "it") has_vacancy = false;
+      else spares.push_back(added->text);
+    } else if (const YamlNode* const removed = step.node().find(kRemoveMember.name)) {
+      if (removed->is_list()) spares.clear();
+      else has_vacancy = true;
+    }
+  }
   for (NodeId n{1}; n.value <= t.scenario.nodes; ++n.value)
     initial.push_back(t.scenario.node_names()(n));
-  if (subjects_of(e.steps, kRemoveMember).size() > returned)
+  if (has_vacancy)
     e.steps.insert(e.steps.end(), {ExperimentStep::audit(), {kAddMember.name, initial}});
   if (!spares.empty())
     e.steps.insert(e.steps.end(), {ExperimentStep::audit(), {kRemoveMember.name, spares}});

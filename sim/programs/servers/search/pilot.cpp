@@ -33,8 +33,9 @@ namespace {
 
 constexpr Duration kLoadTime = 4_s, kLongestWait = 12_s;
 /// In a recording, these stand where the line of a point has its context.
-constexpr int kLineOfOrder = 100, kLineOfThreads = 101, kLineOfFailure = 102, kLineOfVariable = 103,
-              kLineOfAddition = 104, kLineOfRemoval = 105;
+constexpr int kLineOfOrder = 100, kLineOfThreads = 101, kLineOfFailure = 102, kLineOfVariable = 103;
+constexpr std::pair<int, std::optional<Duration> Pilot::*> kLinesOfLengths[] = {
+    {104, &Pilot::addition}, {105, &Pilot::removal}, {106, &Pilot::upgrade}};
 
 /// Returns how long it takes until the condition holds, or zero if it does not within the limit.
 Duration time_until(Run& run, const auto& holds, Duration limit = kLongestWait) {
@@ -145,6 +146,14 @@ void measure_member_changes(Run& run, Pilot& pilot) {
     if (!length) return;
     (adds ? pilot.addition : pilot.removal) = length;
   }
+}
+
+void measure_upgrade(Run& run, Pilot& pilot) {
+  const std::optional<std::size_t> record = run.begin_fault({.info = &kUpgrade});
+  if (!record) return;
+  const auto fault = [&] { return run.chaos().records()[*record]; };
+  const Duration length = time_until(run, [&] { return fault().until; }, kLongestMeasurement);
+  if (length > Duration{}) pilot.upgrade = length / std::ssize(fault().on);
 }
 
 /// An expired token matters only to a caller that sends one.
@@ -273,8 +282,8 @@ std::shared_ptr<const Scenario> pilot_scenario(const Scenario& scenario) {
       std::ssize(detail::action_names(scenario.protocol->parameters, scenario.parameters));
   pilot->duration = kLoadTime + kLongestWait * (actions + 3) +
                     (scenario.application ? scenario.duration : clients_start(scenario) - Time{});
-  if (bind_parameters<Parameters>(scenario.parameters).changes_members())
-    pilot->duration += kLongestMeasurement * 2;
+  const auto with = bind_parameters<Parameters>(scenario.parameters);
+  if (with.changes_members() || with.upgrade) pilot->duration += kLongestMeasurement * 3;
   return pilot;
 }
 
@@ -315,10 +324,10 @@ Pilot run_pilot(Run& run, const std::function<void(std::string_view)>& on_stage)
   run.observe(nullptr);
   counter.begin({}, {});
   add_likely_errors(run, pilot);
-  if (bind_parameters<Parameters>(scenario.parameters).changes_members()) {
-    on_stage("the changes of the members");
-    measure_member_changes(run, pilot);
-  }
+  const auto with = bind_parameters<Parameters>(scenario.parameters);
+  if (with.changes_members() || with.upgrade) on_stage("the operations on the cluster");
+  measure_member_changes(run, pilot);
+  if (with.upgrade && !run.over()) measure_upgrade(run, pilot);
   pilot.is_audit_repeatable = is_audit_repeatable(run, pilot);
   pilot.catches_up = runs_commands(scenario.workload) && catches_up_on_timers(run.world());
   on_stage("the names of files with another seed");
@@ -349,8 +358,9 @@ std::string encode_pilot(const Pilot& pilot) {
   for (const NodeId n : pilot.threaded) bytes += fmt::format("{} {}\n", kLineOfThreads, n.value);
   for (const std::string& part : pilot.variable_parts)
     bytes += fmt::format("{} {}\n", kLineOfVariable, part);
-  if (pilot.addition) bytes += fmt::format("{} {}\n", kLineOfAddition, pilot.addition->count());
-  if (pilot.removal) bytes += fmt::format("{} {}\n", kLineOfRemoval, pilot.removal->count());
+  for (const auto& [line, length] : kLinesOfLengths) {
+    if (pilot.*length) bytes += fmt::format("{} {}\n", line, (pilot.*length)->count());
+  }
   if (!pilot.failed_check.empty())
     bytes += fmt::format("{} {}\n", kLineOfFailure, pilot.failed_check);
   return bytes;
@@ -378,8 +388,10 @@ Pilot decode_pilot(const std::string& bytes) {
       pilot.variable_parts.insert(part);
       continue;
     }
-    if (context == kLineOfAddition || context == kLineOfRemoval) {
-      (context == kLineOfAddition ? pilot.addition : pilot.removal) = Duration(number());
+    const auto is_its = [&](const auto& entry) { return entry.first == context; };
+    if (const auto* const length = std::ranges::find_if(kLinesOfLengths, is_its);
+        length != std::end(kLinesOfLengths)) {
+      pilot.*length->second = Duration(number());
       continue;
     }
     if (context == kLineOfThreads) {

@@ -70,8 +70,8 @@ struct Pilot {
   std::vector<NodeId> threaded = {};  // The servers whose threads can be switched.
   std::string failed_check =
       {};  // It has failed in the first audit, which no other can have upset.
-  std::set<std::string> variable_parts = {};            // See variable_words.h.
-  std::optional<Duration> addition = {}, removal = {};  // Of a member, if that has succeeded.
+  std::set<std::string> variable_parts = {};                          // See variable_words.h.
+  std::optional<Duration> addition = {}, removal = {}, upgrade = {};  // Each of one member.
 };
 
 }  // namespace seedbed::detail

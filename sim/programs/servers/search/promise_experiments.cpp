@@ -16,14 +16,11 @@ static void add_loss(ExperimentTable& t, const std::string& target, const std::s
 
 /// A follower has to be away for longer than its election timeout to disturb the others.
 static void add_minority_faults(ExperimentTable& t) {
-  const bool knows_followers =
-      t.scenario.protocol->network_servers->knows_role(t.scenario.parameters, "follower");
   for (const char* fault : {"isolate", "pause", "crash"}) {
-    t.rows.push_back(
-        {Experiment::List::kOutages,
-         "a minority",
-         fault,
-         {ExperimentTable::step(fault, knows_followers ? "follower" : "random", t.failover * 4)}});
+    t.rows.push_back({Experiment::List::kOutages,
+                      "a minority",
+                      fault,
+                      {ExperimentTable::step(fault, t.follower(), t.failover * 4)}});
     t.rows.back().is_required = true;
   }
 }
