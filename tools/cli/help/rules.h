@@ -38,7 +38,7 @@ inline std::string reference_of_checks() {
       {verdict::kRecoveryOfCommands, "These rules decide `recovery` for the workload `commands`."},
       {verdict::kSchedule, "Each step of a written `schedule` can be taken."},
       {verdict::kSimulation, "Real programs do only what Seedbed simulates."},
-      {verdict::kTemporal, "These rules decide each entry of `properties`."},
+      {verdict::kTemporal, "These rules decide each temporal property under `check:`."},
       {verdict::kTestCommand, "These rules decide each of your own test commands."},
       {verdict::kUntested, "This rule applies to any check that would be listed as not checked."}};
   std::map<std::string_view, std::string> tables;

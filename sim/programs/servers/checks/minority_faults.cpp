@@ -22,7 +22,7 @@ namespace {
 struct Impairment {
   Time from, until;
   std::vector<NodeId> nodes;
-  bool is_administrative = false;  // It may concern the whole cluster, wherever its command runs.
+  bool concerns_all = false;  // An action or a change of the members may, wherever it runs.
   std::string name;
 };
 
@@ -73,20 +73,25 @@ bool is_minority(const Run& run, const ClusterRecord& cluster,
 std::vector<verdict::MinorityFault> minority_faults(const Run& run, const ServerJournal& journal,
                                                     const verdict::Disturbances& record) {
   if (!run.scenario().promise.interruption) return {};
-  const std::vector<Impairment> all = impairments_of(run, record);
+  std::vector<Impairment> all = impairments_of(run, record);
+  // The first election may outlast the warm-up.
+  Time serves_from = Time::never();
+  for (const ServerRecord& server : journal.servers)
+    serves_from = std::min(serves_from, server.first_served.value_or(Time::never()));
+  all.insert(all.begin(), {Time{}, serves_from, {}, true, ""});
   std::set<Time> bounds;
   for (const Impairment& one : all) bounds.insert({one.from, one.until});
   std::vector<verdict::MinorityFault> periods;
   for (const auto& [from, until] : bounds | std::views::pairwise) {
     verdict::MinorityFault period = {from, until, {}, ""};
-    bool is_administrative = false;
+    bool concerns_all = false;
     for (const Impairment& one : all) {
       if (one.from > from || one.until <= from) continue;
       period.impaired.insert_range(one.nodes);
       period.name = one.name;
-      is_administrative |= one.is_administrative;
+      concerns_all |= one.concerns_all;
     }
-    if (is_administrative || !is_minority(run, journal.cluster, period)) continue;
+    if (concerns_all || !is_minority(run, journal.cluster, period)) continue;
     const bool continues = !periods.empty() && periods.back().until == from &&
                            periods.back().impaired == period.impaired;
     if (continues) periods.back().until = until;

@@ -104,8 +104,8 @@ void Server::on_cluster_command(Context& ctx, const tracer::JobReport& report) {
   commands_.erase(report.number);
 }
 
-/// Many servers exit when they learn of their removal, or until the others know of them. The exit
-/// kills a command by which the server leaves, so only its code can tell whether that has worked.
+/// Many servers exit when they learn of their removal, or until the others know of them. A command
+/// by which a server leaves cannot be repeated after its exit, so the code of that exit decides.
 void Server::exit_outside_cluster(Context& ctx, int status) const {
   remark(ctx, fmt::format("the server {}, and is no member", nodes::exit_text(status)));
   ClusterRecord& record = server_journal(ctx).cluster;
