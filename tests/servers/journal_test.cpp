@@ -225,7 +225,7 @@ TEST_F(Journals, LogLinesGetRowsOnlyAsFastAsTheseAreTried) {
   EXPECT_EQ(rows_for("log "), 0U);
   play(12);
   EXPECT_GT(rows_for("log "), 0U);
-  EXPECT_GE(rows_for("unlink /data/"), 200U) << "other points have no such limit";
+  EXPECT_EQ(rows_for("assert "), 600U) << "other points have no such limit";
 }
 
 TEST_F(Journals, EachChangeOfTheMembersIsUndoneOnce) {

@@ -324,11 +324,15 @@ constexpr Example kExamplesOfClusters[] = {
     {kViews, "not read", 1, 0,
      [](Written& w, int n) { application_of(w.evidence).views.why_not_read = reason_if(n > 0); }},
     {kViews, "diverged", 2, 1, read_views},
-    {kViews, "missing view", 0, 1, read_views},
+    {kViews, "diverged", 0, 1, read_views},
     {kViews, "no view", 0, 1,
      [](Written& w, int n) {
        read_views(w, n);
        if (n == 0) application_of(w.evidence).views.members[0].facts.reset();
+     }},
+    {kMemberChanges, "stuck change", 1, 0,
+     [](Written& w, int n) {
+       if (n > 0) application_of(w.evidence).stuck_change = {{2}, {}, "stuck", "it is stuck"};
      }},
     {kMemberChanges, "incomplete change", 1, 0,
      [](Written& w, int n) {

@@ -98,7 +98,10 @@ void Host::take_turn(Context& ctx, const std::function<void(ProgramNode)>& step,
 void Host::record_turn(Context& ctx) {
   ProgramNode node(ctx);
   const std::vector<std::string> lines = node->take_log();
-  log_.add(lines);
+  // Each write of a backtrace may be a point, and so have a turn of its own.
+  constexpr Duration kPauseOfLog = 1_ms;
+  if (!lines.empty())
+    log_.add(lines, ctx.true_now() - std::exchange(logged_at_, ctx.true_now()) < kPauseOfLog);
   for (const std::string& line : lines) {
     ctx.after({}, programs::Said{printable(line, longest_log_line_)});
     on_log(ctx, line);

@@ -32,6 +32,7 @@ class Host {
 
   /// Returns the lines of the latest program's log that best explain a failure.
   std::vector<std::string> log_excerpt() const { return log_.lines(); }
+  const std::set<std::string>& latest_problems() const { return log_.problems(); }
 
  protected:
   /// Longer lines of the log are truncated to this number of bytes.
@@ -93,6 +94,7 @@ class Host {
   bool is_running_ = false;
   ProgramTimer wake_;
   LogExcerpt log_;
+  Time logged_at_;
 };
 
 /// Records a node's gaps and changes to the host, and a reason why its replay may differ unless

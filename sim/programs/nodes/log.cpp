@@ -53,17 +53,19 @@ bool reports_problem(std::string text) {
   return false;
 }
 
-void LogExcerpt::add(const std::vector<std::string>& lines) {
+void LogExcerpt::add(const std::vector<std::string>& lines, bool continues) {
   constexpr std::size_t kColumns = 400, kMostBytes = 10 * kColumns;
   if (lines.empty()) return;
-  Turn& turn = turns_.emplace_back();
-  turn.first = count_;
+  if (!continues || turns_.empty()) turns_.push_back({count_, {}}), problems_.clear();
+  Turn& turn = turns_.back();
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const auto line = [&] {
       return printable(detail::without_secrets(without_colours(lines[i].substr(0, kMostBytes))),
                        kColumns);
     };
-    if (i < kFirstLines) turn.head.push_back(line());
+    if (turn.head.size() < kFirstLines) turn.head.push_back(line());
+    if (problems_.size() < kFirstLines && reports_problem(lines[i].substr(0, kColumns)))
+      problems_.insert(shape_of_line(line()));
     if (i + kLastLines >= lines.size()) tail_.push_back(line());
   }
   count_ += lines.size();

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <deque>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,8 +28,10 @@ class LogExcerpt {
   static constexpr std::size_t kFirstLines = 10;
   static constexpr std::size_t kLastLines = 12;
 
-  /// Adds the lines of one turn.
-  void add(const std::vector<std::string>& lines);
+  /// Adds the lines of one turn. If that `continues` the previous one, the two count as one.
+  void add(const std::vector<std::string>& lines, bool continues = false);
+  /// Returns the shapes of the lines of the last turn that report a problem.
+  const std::set<std::string>& problems() const { return problems_; }
   /// Returns printable lines. One of them counts those that are omitted in the middle.
   std::vector<std::string> lines() const;
 
@@ -40,6 +43,7 @@ class LogExcerpt {
 
   std::size_t count_ = 0;
   std::deque<std::string> tail_;
+  std::set<std::string> problems_;
   std::deque<Turn> turns_;  // Those that have a line in `tail_`.
 };
 

@@ -31,9 +31,8 @@ struct MemberReadings {
 /// A change of the members that has worked before, and still fails after the recovery time.
 struct StuckChange {
   NodeId member;
-  bool adds = false;
   Time at;
-  std::string message;
+  std::string shape, message;
 };
 
 }  // namespace seedbed::verdict

@@ -124,10 +124,8 @@ std::vector<Rule> rules_of_clusters() {
        "Fewer than two members have answered a read."},
       {kViews, "not read", kNotChecked, views_not_read, kNotRead},
       {kViews, "diverged", kFail, diverged_views,
-       "`with.view` still prints different lines on two members when the recovery time "
-       "after the last request has passed."},
-      {kViews, "missing view", kFail, missing_view,
-       "It still fails on an undamaged member by then, although it works on another one."},
+       "`with.view` still prints different lines on two members when the recovery time after the "
+       "last request has passed, or fails on an undamaged one although it works on another."},
       {kViews, "no view", kUnknown, no_view, "It fails or prints nothing on every member."},
       {kMemberChanges, "stuck change", kFail, stuck_member_change,
        "The command that adds or removes a member has worked earlier in the run, or works without "

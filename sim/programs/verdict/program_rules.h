@@ -44,7 +44,6 @@ Found unreadable_replica(const Case& c);
 Found single_replica(const Case& c);
 Found views_not_read(const Case& c);
 Found diverged_views(const Case& c);
-Found missing_view(const Case& c);
 Found no_view(const Case& c);
 Found stuck_member_change(const Case& c);
 Found incomplete_member_change(const Case& c);

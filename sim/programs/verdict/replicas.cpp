@@ -96,11 +96,10 @@ Found views_not_read(const Case& c) {
 }
 
 Found diverged_views(const Case& c) {
-  return disagreement(c, application_of(c.evidence).views, "views");
-}
-
-Found missing_view(const Case& c) {
-  return member_without_answer(c, application_of(c.evidence).views, "printed no view");
+  const MemberReadings& views = application_of(c.evidence).views;
+  return disagreement(c, views, "views").or_else([&] {
+    return member_without_answer(c, views, "printed no view");
+  });
 }
 
 Found no_view(const Case& c) {
@@ -113,8 +112,7 @@ Found no_view(const Case& c) {
 
 Found stuck_member_change(const Case& c) {
   return application_of(c.evidence).stuck_change.transform([](const StuckChange& stuck) {
-    return Finding{stuck.message, stuck.adds ? "a member cannot join" : "a member cannot leave",
-                   stuck.at, stuck.member};
+    return Finding{stuck.message, stuck.shape, stuck.at, stuck.member};
   });
 }
 

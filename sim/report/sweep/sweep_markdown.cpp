@@ -159,7 +159,8 @@ std::string page(const SweepReport& report, std::size_t most) {
                     status_of(*group).empty() ? "" : fmt::format(" ({})", status_of(*group)),
                     first.fingerprint.value_or(0), grouped(group->count), first.job.seed,
                     group->cheapest.job.seed, markdown_cell(group->cheapest.message)));
-    commands.push_back(shareable_command(report, command_of(report, group->cheapest)) + "\n");
+    commands.push_back(fmt::format("# {:016x}\n{}\n", first.fingerprint.value_or(0),
+                                   shareable_command(report, command_of(report, group->cheapest))));
     for (const auto& [name, row] : group->experiments) {
       if (row.job == group->cheapest.job) continue;
       commands.push_back("# The same fingerprint, in another experiment:\n" +

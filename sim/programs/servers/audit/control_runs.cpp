@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <exception>
 #include <memory>
+#include <utility>
 
 #include "sim/programs/servers/audit/episode_audits.h"
+#include "sim/programs/servers/faults/server_faults.h"
 #include "sim/programs/servers/node/server_journal.h"
 
 namespace seedbed::servers {
@@ -77,6 +79,43 @@ bool passes_without_later_episodes(const Run& run) {
   journal_in(control.world()).episodes.last = server_journal(run.world()).episodes.number;
   control.to_end();
   return verdict_of_audit(judge(control).checks) == Verdict::kPass;
+}
+
+std::optional<Duration> length_without_faults(const Run& run, bool adds) {
+  const ClusterRecord record = server_journal(run.world()).cluster;
+  const auto plain = std::make_shared<Scenario>(*run.as_written());
+  plain->chaos.clear();
+  plain->triggers.clear();
+  plain->duration += kLongestMeasurement * std::ssize(record.changes);
+  Run control(plain);
+  PhaseState& phases = journal_in(control.world()).phases;
+  phases.is_control = true;
+  while (phases.phase < Phase::kFaults && control.step()) continue;
+  for (const MemberChange& change : record.changes) {
+    const std::optional<Duration> length = measure_change(control, change.member, change.adds);
+    if (!length || change.adds == adds) return length;
+  }
+  return std::nullopt;
+}
+
+std::optional<Duration> measure_change(Run& run, NodeId member, bool adds) {
+  // Some clusters refuse a change until their members have been connected for five seconds.
+  constexpr Duration kRest = 6_s, kStep = 50_ms;
+  const Time limit = run.world().now() + kLongestMeasurement;
+  if (!run.to(run.world().now() + kRest)) return std::nullopt;
+  ServerJournal& journal = journal_in(run.world());
+  const bool was_control = std::exchange(journal.phases.is_control, true);
+  Fault fault = {.info = adds ? &kAddMember : &kRemoveMember};
+  fault.who = Selector::of({member});
+  const std::optional<std::size_t> record = run.begin_fault(fault);
+  const std::vector<MemberChange>& changes = journal.cluster.changes;
+  for (Time t = run.world().now(); record && !changes.back().is_over() && t < limit && run.to(t);)
+    t = t + kStep;
+  journal.phases.is_control = was_control;
+  if (!record) return std::nullopt;
+  run.end_fault(*record);
+  const MemberChange& change = changes.back();
+  return change.has_succeeded ? std::optional(change.ended_at - change.began_at) : std::nullopt;
 }
 
 }  // namespace seedbed::servers

@@ -17,5 +17,13 @@ std::optional<Time> later_setup(const Run& run);
 bool passes_on_its_own(const Run& run, const std::string& command);
 /// Whether the final audit would pass if no episode followed the current one.
 bool passes_without_later_episodes(const Run& run);
+/// Makes the run's changes of the members without any fault, up to the first one of this kind, and
+/// returns how long that one takes.
+std::optional<Duration> length_without_faults(const Run& run, bool adds);
+
+/// Continues a run without faults until it has carried out the change, and returns how long that
+/// took, or nothing if it has not succeeded within kLongestMeasurement.
+std::optional<Duration> measure_change(Run& run, NodeId member, bool adds);
+inline constexpr Duration kLongestMeasurement = 66_s;
 
 }  // namespace seedbed::servers

@@ -1,6 +1,7 @@
 #include "sim/programs/servers/checks/application_case.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -86,12 +87,14 @@ const ServerExit* forbidden_exit_of(const Run& run, const ServerJournal& journal
   return found == exits.end() ? nullptr : &*found;
 }
 
-/// A program that gives up says why in its last line, or else before its backtrace.
+/// A program that gives up says why in its last line, or else before its backtrace or its shutdown.
 std::string cause_of(const ServerExit& end) {
-  if (end.log.empty()) return "\n";
+  if (end.log.empty()) return "";
+  std::set<std::string> lines = end.problems;
   const auto problem = std::ranges::find_last_if(end.log, nodes::reports_problem);
-  return fmt::format("\n{}\n{}", problem.empty() ? "" : nodes::shape_of_line(problem.front()),
-                     nodes::shape_of_line(end.log.back()));
+  if (!problem.empty()) lines.insert(nodes::shape_of_line(problem.front()));
+  lines.insert(nodes::shape_of_line(end.log.back()));
+  return fmt::format("\n{}\n{}", end.how, fmt::join(lines, "\n"));
 }
 
 verdict::Service service_of(const Run& run, const ServerJournal& journal,

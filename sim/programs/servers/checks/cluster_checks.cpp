@@ -41,6 +41,16 @@ void add_replicas(const Scenario& s, CheckOutcome replicas, std::vector<CheckOut
   outcomes.insert(place, own.front());
 }
 
+std::string_view advice_on(const ClusterRecord& record, const MemberChange& change) {
+  if (change.stuck) return "it is stuck";
+  if (!change.is_owed)
+    return "it may be refused with a lost member, a persistent fault or `recovery: none`";
+  const auto usual = record.usual_lengths.find(change.adds);
+  if (usual != record.usual_lengths.end() && !usual->second)
+    return "it fails without faults too, so the command may be wrong";
+  return "its recovery time was not over, so raise `duration`, or end the other faults sooner";
+}
+
 }  // namespace
 
 void add_cluster_evidence(const Run& run, const ServerJournal& journal,
@@ -56,9 +66,10 @@ void add_cluster_evidence(const Run& run, const ServerJournal& journal,
     if (!evidence.stuck_change) evidence.stuck_change = change.stuck;
     const verdict::Disturbance fault = detail::disturbances_of(run).faults.at(change.record);
     duty.why_unmet =
-        fmt::format("`{}` of {} at {} did not succeed in time{}{}", fault.name,
+        fmt::format("`{}` of {} at {} did not succeed in time{}{}\n{}{}", fault.name,
                     run.world().names()(change.member), verdict::rounded_text(fault.from - Time{}),
-                    change.error.empty() ? "" : "; in the last attempt, ", change.error);
+                    change.error.empty() ? "" : "; in the last attempt, ", change.error,
+                    advice_on(record, change), log_of_member(run.world(), change.member));
   }
 }
 

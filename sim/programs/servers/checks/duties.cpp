@@ -136,6 +136,15 @@ void add_server_promises(const Run& run, std::vector<verdict::DeclaredPromise>& 
     detail::add_promises_to_recover(run, all);
   for (verdict::DeclaredPromise& promise : all)
     promise.is_due |= promise.key == "promise.survives" && journal.cluster.survival.has_tested;
+  if (s.promise.changes_at_once > 1) {
+    const auto overlap = [](const MemberChange& a, const MemberChange& b) {
+      return a.has_succeeded && b.has_succeeded && b.began_at <= a.ended_at;
+    };
+    const std::vector<MemberChange>& changes = journal.cluster.changes;
+    all.push_back({"promise.changes_at_once", verdict::kMemberChanges,
+                   "give the cluster a second spare, or a command for `remove_member`",
+                   std::ranges::adjacent_find(changes, overlap) != changes.end(), true});
+  }
   if (races::promises_serial_orders(s)) {
     all.push_back({"workload.serializable", verdict::kInterleavings,
                    "add an `interleave` to `chaos` if `seedbed experiments` lists any"});

@@ -1,59 +1,16 @@
 #include "sim/programs/servers/checks/minority_faults.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <ranges>
 #include <set>
 
-#include "sim/base/text.h"
-#include "sim/programs/servers/faults/server_faults.h"
-#include "sim/run/evaluation/disturbances.h"
-#include "sim/run/evaluation/recovery.h"
+#include "sim/programs/servers/checks/server_disturbances.h"
 #include "sim/verdict/findings.h"
 #include "sim/verdict/rules.h"
 
 namespace seedbed::servers {
 
 namespace {
-
-/// A fault, together with the time in which the cluster may still be recovering from it.
-struct Impairment {
-  Time from, until;
-  std::vector<NodeId> nodes;
-  bool concerns_all = false;  // An action or a change of the members may, wherever it runs.
-  std::string name;
-};
-
-std::vector<Impairment> impairments_of(const Run& run, const verdict::Disturbances& record) {
-  const ChaosPlan& plan = run.scenario().chaos;
-  const Duration recovery = recovery_time(run).value_or(Duration{});
-  std::vector<Impairment> all;
-  std::uint32_t episode = 0;
-  for (const auto& [fault, made] : std::views::zip(record.faults, run.chaos().records())) {
-    // An episode begins only once the cluster has recovered from the earlier ones.
-    if (fault.entry < plan.size() && plan[fault.entry].episode > episode) {
-      episode = plan[fault.entry].episode;
-      for (Impairment& earlier : all) {
-        if (earlier.until != Time::never()) earlier.until = std::min(earlier.until, fault.from);
-      }
-    }
-    if (fault.reach != verdict::Disturbance::Reach::kService) continue;
-    const bool lasts = !made.until && (fault.is_open || fault.kind == &kTakeAway);
-    const bool is_lost =
-        std::ranges::any_of(fault.nodes, [&](NodeId n) { return record.has_lost(fault, n); });
-    const std::vector<NodeId> nodes = detail::impaired_by(made);
-    all.push_back(
-        {fault.from, lasts || is_lost ? Time::never() : fault.until + fault.aftermath + recovery,
-         nodes,
-         fault.kind == &kRunAction || fault.kind == &kAddMember || fault.kind == &kRemoveMember,
-         fmt::format("`{}` of {} at {}", fault.name,
-                     fmt::join(nodes | std::views::transform(run.world().names()), ", "),
-                     to_text(fault.from))});
-  }
-  return all;
-}
 
 bool is_minority(const Run& run, const ClusterRecord& cluster,
                  const verdict::MinorityFault& fault) {

@@ -33,6 +33,15 @@ static std::string most_telling_log(const World& world, const Violation& violati
   return text;
 }
 
+std::string log_of_member(const World& world, NodeId member) {
+  const auto* const server = dynamic_cast<const Server*>(world.process(member));
+  if (server == nullptr) return "";
+  const std::string log = quoted_log(server->log_excerpt());
+  return fmt::format("\nthe server on {} is {}{}", world.names()(member),
+                     server->role() == kDown ? "not running" : "running",
+                     log.empty() ? ", and has logged nothing" : log);
+}
+
 void quote_log_of_outage(const Run& run, std::vector<CheckOutcome>& outcomes) {
   if (run.scenario().application) return;  // Its failures quote the command or the response.
   for (CheckOutcome& outcome : outcomes) {

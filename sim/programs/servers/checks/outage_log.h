@@ -11,4 +11,7 @@ namespace seedbed::servers {
 /// quote the servers that have exited or never served.
 void quote_log_of_outage(const Run& run, std::vector<CheckOutcome>& outcomes);
 
+/// Returns whether that server is running, and the end of its log, on further lines.
+std::string log_of_member(const World& world, NodeId member);
+
 }  // namespace seedbed::servers

@@ -1,7 +1,14 @@
 #include "sim/programs/servers/checks/server_disturbances.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <ranges>
+
+#include "sim/base/text.h"
 #include "sim/programs/servers/faults/server_faults.h"
 #include "sim/programs/servers/node/server_journal.h"
+#include "sim/run/evaluation/recovery.h"
 
 namespace seedbed::servers {
 
@@ -111,6 +118,35 @@ void add_server_disturbances(const Run& run, verdict::Disturbances& record) {
     if (std::ranges::none_of(fault.nodes, [&](NodeId n) { return components.contains(n); }))
       fault.reach = std::min(fault.reach, Reach::kOwnNodes);
   }
+}
+
+std::vector<Impairment> impairments_of(const Run& run, const verdict::Disturbances& record) {
+  const ChaosPlan& plan = run.scenario().chaos;
+  const Duration recovery = recovery_time(run).value_or(Duration{});
+  std::vector<Impairment> all;
+  std::uint32_t episode = 0;
+  for (const auto& [fault, made] : std::views::zip(record.faults, run.chaos().records())) {
+    // An episode begins only once the cluster has recovered from the earlier ones.
+    if (fault.entry < plan.size() && plan[fault.entry].episode > episode) {
+      episode = plan[fault.entry].episode;
+      for (Impairment& earlier : all) {
+        if (earlier.until != Time::never()) earlier.until = std::min(earlier.until, fault.from);
+      }
+    }
+    if (fault.reach != verdict::Disturbance::Reach::kService) continue;
+    const bool lasts = !made.until && (fault.is_open || fault.kind == &kTakeAway);
+    const bool is_lost =
+        std::ranges::any_of(fault.nodes, [&](NodeId n) { return record.has_lost(fault, n); });
+    const std::vector<NodeId> nodes = detail::impaired_by(made);
+    all.push_back(
+        {fault.from, lasts || is_lost ? Time::never() : fault.until + fault.aftermath + recovery,
+         nodes,
+         fault.kind == &kRunAction || fault.kind == &kAddMember || fault.kind == &kRemoveMember,
+         fmt::format("`{}` of {} at {}", fault.name,
+                     fmt::join(nodes | std::views::transform(run.world().names()), ", "),
+                     to_text(fault.from))});
+  }
+  return all;
 }
 
 }  // namespace seedbed::servers

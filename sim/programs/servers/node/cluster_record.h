@@ -88,6 +88,7 @@ struct MemberChange {
   std::string error = {};  // That of the latest attempt.
   /// When that attempt began, until sim/programs/servers/audit/stuck_changes.h has examined it.
   std::optional<Time> failed_at = {};
+  bool is_owed = true;  // As far as that has found out, the promise covers it.
   std::optional<verdict::StuckChange> stuck = {};
 
   bool is_over() const { return has_succeeded || is_abandoned; }

@@ -54,10 +54,11 @@ void begin_change(World& world, Firing& firing) {
   }
 }
 
-/// A cluster may refuse an older version than it has, so a new member gets the latest.
+/// It does nothing the second time. A cluster may refuse an older version than it has, so a new
+/// member gets the latest.
 void start_new_member(World& world, NodeId server) {
   ServerJournal& journal = journal_of(world);
-  if (!journal.cluster.added.insert(server).second) return world.relaunch(server);
+  if (!journal.cluster.added.insert(server).second) return;
   for (const NodeId n : members_other_than(world, server)) {
     if (journal.of(n).upgrades.size() > journal.of(server).upgrades.size())
       journal.of(server).upgrades = journal.of(n).upgrades;
@@ -104,7 +105,7 @@ void attempt_change(World& world, MemberChange& change) {
   using Kind = RunClusterCommand::Kind;
   const std::vector<NodeId> hosts = hosts_of_command(world, change);
   if (hosts.empty())
-    return note_failure(world, change, world.now(), "no server that could run it was running");
+    return note_failure(world, change, world.now(), "no server was available to run the command");
   const NodeId host = hosts[change.attempts++ % hosts.size()];
   ServerJournal& journal = journal_of(world);
   change.attempt = {++journal.cluster.last_ticket, world.now(), host, journal.of(host).starts};
@@ -139,7 +140,7 @@ void advance_change(World& world, MemberChange& change) {
   if (answer->facts) change.has_succeeded = true, change.ended_at = answer->at;
   else note_failure(world, change, attempted_at, std::move(answer->error));
   if (!change.adds) return;
-  if (change.attempts == 1 || change.has_succeeded) start_new_member(world, change.member);
+  start_new_member(world, change.member);
   if (change.has_succeeded) world.membership().admit(change.member);
 }
 

@@ -100,7 +100,8 @@ ServerExit Server::exit_now(Context& ctx, std::string how) const {
           .started_at = record.started_at,
           .start = record.starts,
           .how = std::move(how),
-          .log = log_excerpt()};
+          .log = log_excerpt(),
+          .problems = latest_problems()};
 }
 
 void Server::on_incidents(Context& ctx, const tracer::Incidents& incidents) {

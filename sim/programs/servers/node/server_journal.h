@@ -25,10 +25,11 @@ namespace seedbed {
 struct ServerExit {
   Time at;
   Time started_at;
-  std::uint64_t start = 0;       // The number of the server's start that it followed, from 1.
-  bool is_abort = false;         // The signal was SIGABRT, with which a program stops itself.
-  std::string how;               // "died of SIGSEGV".
-  std::vector<std::string> log;  // An excerpt from the end of the log.
+  std::uint64_t start = 0;         // The number of the server's start that it followed, from 1.
+  bool is_abort = false;           // The signal was SIGABRT, with which a program stops itself.
+  std::string how;                 // "died of SIGSEGV".
+  std::vector<std::string> log;    // An excerpt from the end of the log.
+  std::set<std::string> problems;  // See LogExcerpt::problems.
 };
 
 struct ServerRecord {

@@ -46,6 +46,9 @@ void add_failure_details(const Run& run, const Result& result, RunDetails& detai
     if (effect.has_struck && !fault.on.empty() && !fault.info->is_implicit && !ends_load)
       add_fault_names(run, fault, details.faults);
   }
+  // An action names the context of a bug as well as a point does, and has many of those.
+  if (std::ranges::any_of(details.faults, [](const auto& f) { return f.starts_with("action "); }))
+    std::erase_if(details.faults, [](const std::string& name) { return name.starts_with("at "); });
   const auto running = std::ranges::find(result.checks, verdict::kRunning, &CheckResult::name);
   if (running == result.checks.end() || running->verdict != Verdict::kFail) return;
   std::erase_if(details.later_failures, [](const LaterFailure& later) {

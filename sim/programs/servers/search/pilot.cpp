@@ -9,9 +9,9 @@
 #include <utility>
 
 #include "sim/programs/nodes/log.h"
+#include "sim/programs/servers/audit/control_runs.h"
 #include "sim/programs/servers/audit/episode_audits.h"
 #include "sim/programs/servers/audit/phases.h"
-#include "sim/programs/servers/audit/stuck_changes.h"
 #include "sim/programs/servers/checks/audited.h"
 #include "sim/programs/servers/checks/request_operations.h"
 #include "sim/programs/servers/faults/server_faults.h"
