@@ -69,7 +69,7 @@ void add_operation(ExperimentTable& t, const std::string& name,
   const Duration span = span_of(t, steps);
   const auto add = [&](bool is_within, const std::string& who, const std::string& fault,
                        const ExperimentStep& step) {
-    t.rows.push_back({Table::main_path_if(is_within),
+    t.rows.push_back({ExperimentTable::main_path_if(is_within),
                       fmt::format("{} `{}`: {}", is_within ? "during" : "after", name, who), fault,
                       steps, place});
     t.rows.back().steps.push_back(
