@@ -55,7 +55,7 @@ def judge_system(workload, system):
 
 
 def enforce_key(workload, key):
-    kept, change = tables.KEYS[key]
+    kept, change = {**tables.KEYS, **tables.CLUSTER_KEYS}[key]
     # The adapters' protocol has no routes, and what cannot be measured must not pass.
     has_routes = workload in ("http", "commands")
     expect([PASS if has_routes or key != "slo.route" else UNKNOWN], *run_of(workload, kept), "--quiet")
@@ -122,7 +122,7 @@ def cover_keys():
     schema = json.loads(expect([PASS], "schema"))["properties"]
     keys = [f"{parent}.{key}" for parent in ("promise", "progress", "slo")
             for form in schema[parent].get("anyOf", [schema[parent]]) for key in form.get("properties", [])]
-    require_rows(keys, [*tables.KEYS, *tables.SWARM_KEYS])
+    require_rows(keys, [*tables.KEYS, *tables.CLUSTER_KEYS, *tables.SWARM_KEYS])
 
 
 def cover_checks(workload):
@@ -139,6 +139,8 @@ def cells():
     """Yields each name with a function and its arguments. The `more-` tables repeat a row's mechanism."""
     yield "coverage/all/workloads", cover_workloads
     yield "coverage/all/keys", cover_keys
+    for key in tables.CLUSTER_KEYS:
+        yield f"keys/cluster/{key}", enforce_key, "cluster", key
     for workload in tables.WORKLOADS:
         yield f"coverage/{workload}/checks", cover_checks, workload
         for system in tables.SYSTEMS:

@@ -100,6 +100,13 @@ KEYS = {
                                 "chaos=[{at: 2s, isolate: api-2, persists: true}]"],
                                ["chaos[0].isolate=api-1"]),
 }
+#: Only a cluster has these keys. All of its members need n1.
+CLUSTER_KEYS = {
+    "promise.interruption": (["nodes=3", "promise.interruption=500ms",
+                              "chaos=[{at: 2s, pause: n3, for: 2s}]"], ["chaos[0].pause=n1"]),
+    "promise.changes_at_once": (["nodes=3", "promise.changes_at_once=2", "with.remove_member=sleep 3",
+                                 "chaos=[{at: 1s, remove_member: [n2, n3]}]"], ["promise.changes_at_once=1"]),
+}
 #: These keys steer a swarm. Each has its settings, and a condition on the names of the injected faults.
 SWARM_KEYS = {
     "promise.faults": (["promise.faults=deployments"], lambda names: names == {"sigterm", "rolling_restart"}),
